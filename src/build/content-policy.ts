@@ -75,7 +75,7 @@ export function contentPolicy({ alone }: { readonly alone: boolean }): Plugin {
   };
 }
 
-/** `vite preview` sends what the README asks of every host that can. */
+/** `vite preview` sends the header that README.md in this folder recommends to hosts. */
 export function workerPolicy(): Plugin {
   return {
     name: 'worker-policy',

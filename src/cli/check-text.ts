@@ -16,7 +16,7 @@ export function checkedJson(judged: readonly JudgedRecord[], words: RecordMessag
   return judged.map((one) => `${JSON.stringify(objectOf(one, words))}\n`).join('');
 }
 
-/** The shape that others build on (README, command line). */
+/** The shape that others build on; records/README.md documents it. */
 function objectOf(judged: JudgedRecord, words: RecordMessages): object {
   const { id, line } = judged;
   if (judged.kind === 'broken') {

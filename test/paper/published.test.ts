@@ -174,7 +174,7 @@ function scenarioOf(file: string): Scenario {
   return scenario.value;
 }
 
-/** Three cities are in no table of truth that we have; wars.test.ts holds them to the model. */
+/** Three cities are in no published table that we have; wars.test.ts holds them to the model. */
 const WAN = 'pbs-wan-r1-w1.json';
 
 test.each(readdirSync(FOLDER).filter((file) => file !== WAN))(

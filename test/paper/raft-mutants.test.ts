@@ -1,5 +1,5 @@
 /**
- * Well-known mistakes (truth: Raft), one schedule each. With the mistake switched on the schedule
+ * Well-known mistakes of Raft, one schedule each. With the mistake switched on the schedule
  * breaks a safety property; the same schedule leaves the real protocol unharmed.
  */
 import { expect, test } from 'vitest';

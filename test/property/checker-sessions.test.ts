@@ -1,5 +1,5 @@
 /**
- * Session guarantees against a dumb oracle that reads the definitions (checking: 4.5) over whole
+ * Session guarantees against a dumb oracle that reads the definitions over whole
  * prefixes, and small histories that each of them must reject.
  */
 import * as fc from 'fast-check';

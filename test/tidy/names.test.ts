@@ -11,7 +11,7 @@ const ASKED = /[!=]== '(cp|ap|tunable)'/;
 
 /** Pages and numbers that nobody outside has. */
 const NUMBERED =
-  /\b(engine |design |opening )?rules? \d|\bdesign \d|\b(opening|look|truth|house)\.md/;
+  /\b(engine |design |opening )?rules? \d|\bdesign \d|\b(opening|look|truth|house)\.md|\b(checking|truth)[:,]? \d|\((checking|truth):/;
 
 const breaches = (file: string, text: string): string[] =>
   OWN.test(file)
@@ -47,4 +47,5 @@ test('comments name a rule itself, not its number', () => {
     .filter((file) => NUMBERED.test(readFileSync(`${root}${file}`, 'utf8')));
   expect(numbered).toEqual([]);
   expect(NUMBERED.test('/** Weather (engine rule 4) */')).toBe(true);
+  expect(NUMBERED.test('/** Sessions (checking: 4.5) */')).toBe(true);
 });

@@ -33,7 +33,7 @@ export interface Judgement {
   /** Operations of the history. */
   readonly operations: number;
   /**
-   * Position of the completion that made the history inexplicable (checking: monotone). Null where
+   * Position of the completion that made the history inexplicable. Null where
    * nothing is violated, or the budget ended before it was found.
    */
   readonly firstBad: number | null;

@@ -1,6 +1,6 @@
 /**
  * The consistency models as a lattice: which asks for all that which other does, and whether any
- * system can keep it while the network is cut (truth 1; Bailis et al., HAT, VLDB 2014).
+ * system can keep it while the network is cut (Bailis et al., HAT, VLDB 2014).
  */
 import type { Guarantee, Verdict } from './verdict.ts';
 

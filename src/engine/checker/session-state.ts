@@ -1,5 +1,5 @@
 /**
- * What one session has done and seen, for the four session guarantees (checking: 4.5). Per key and
+ * What one session has done and seen, for the four session guarantees. Per key and
  * guarantee it keeps the versions that a later read may not be older than: only the newest of those
  * that can be compared, so nearly always one.
  */

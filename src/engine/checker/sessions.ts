@@ -1,5 +1,5 @@
 /**
- * The session guarantees (Terry et al. 1994; checking: 4.5), live, per client, from the history. A
+ * The session guarantees (Terry et al. 1994), live, per client, from the history. A
  * session is a client: all it asks, one thing at a time. Each answer that names the version it saw
  * is a read, that of an update or a declined update too. A read of version v of key k breaks
  *

@@ -1,4 +1,4 @@
-/** Verdicts and evidence: kind + parameters; sentences live in words/ (checking: API shape). */
+/** Verdicts and evidence: kind + parameters; sentences live in words/. */
 import type { ClientId, Key, Micros, OperationId, VersionId } from '../model.ts';
 
 /** Unknown is a third verdict and never renders as green. */

@@ -1,7 +1,7 @@
 /**
  * The history as it grows: one record per operation, replaced by its completed form, and a stream of
  * events to whoever checks live. Events are numbered by one counter at the client edge, so equal
- * timestamps still have one order (checking: ties).
+ * timestamps still have one order.
  */
 import type { Micros, OperationId, Reply } from '../model.ts';
 import { ByOperation } from './by-operation.ts';

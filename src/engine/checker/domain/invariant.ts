@@ -1,5 +1,5 @@
 /**
- * What a business may ask of its data, whatever the consistency model (checking: 4.7). Judged from the
+ * What a business may ask of its data, whatever the consistency model. Judged from the
  * history alone; kind and parameters, never a sentence. All numbers that name operations are positions
  * in the history.
  */

@@ -1,6 +1,6 @@
 /**
  * Sessions that share no key, not even through others, know nothing of each other: each such part of
- * a history may be judged alone, whatever the model. (Single keys may not: checking, 7.)
+ * a history may be judged alone, whatever the model. Single keys may not.
  */
 import type { Transaction } from './transactions.ts';
 

@@ -1,6 +1,6 @@
 /**
  * From a contradiction to its proof: the few transactions that have none of the orders their model
- * asks for, and why each must come before the next (checking: 5). First whatever the cycle rests on;
+ * asks for, and why each must come before the next. First whatever the cycle rests on;
  * then one after the other is left out while the rest still contradicts itself.
  */
 import { Graph, path } from './cycle.ts';

@@ -80,7 +80,7 @@ function append(
 export function changeMembers(state: RaftState, context: Context): void {
   const { configuration, commitIndex, role: lead, self, wanted } = state;
   const { bug, membership } = context.config;
-  // One change at a time (4.1).
+  // One change at a time (dissertation 4.1).
   if (lead.kind !== 'leader' || configuration.index > commitIndex) return;
   const { groups, order } = configuration;
   const members = groups[0]!;
