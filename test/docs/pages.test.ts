@@ -1,0 +1,109 @@
+/** The manual: its links, the files it names, its examples and its headline figures. */
+import { existsSync, readdirSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { simulateRun } from '../../src/cli/report.ts';
+import { ENGINE_REVISION } from '../../src/engine/index.ts';
+import { readRunFile } from '../../src/files/run-file.ts';
+import { root } from '../cli/command.ts';
+import { PAGES, blocksOf, codeSpansOf, pageAt, proseOf } from './pages.ts';
+import type { Page } from './pages.ts';
+
+const readme = pageAt('README.md');
+
+/** As GitHub makes them from headings. */
+const anchorsOf = ({ text }: Page): string[] =>
+  Array.from(proseOf(text).matchAll(/^#+ (.+)$/gm), ([, heading]) =>
+    heading!
+      .toLowerCase()
+      .replaceAll(/[^\p{L}\p{M}\p{N} _-]/gu, '')
+      .replaceAll(' ', '-'),
+  );
+
+/** Links into the repository, each resolved from its root. */
+function linksOf({ path, text }: Page) {
+  return Array.from(proseOf(text).matchAll(/\]\((?!https?:)([^)]+)\)/g), ([, written]) => {
+    const [file = '', anchor] = written!.split('#');
+    return { written, anchor, target: file === '' ? path : posix.join(posix.dirname(path), file) };
+  });
+}
+
+function deadLinks(page: Page): unknown[] {
+  const leads = (target: string, anchor?: string): boolean =>
+    anchor === undefined
+      ? existsSync(join(root, target))
+      : PAGES.some((other) => other.path === target && anchorsOf(other).includes(anchor));
+  return linksOf(page)
+    .filter(({ target, anchor }) => !leads(target, anchor))
+    .map(({ written }) => written);
+}
+
+const SOURCES = ['src', 'test'].flatMap((folder) =>
+  readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map(
+    (file) => `/${folder}/${file.replaceAll('\\', '/')}`,
+  ),
+);
+
+/** Source files and folders in code spans that no path ends with. Capitals mark a placeholder. */
+function missingSources({ text }: Page): string[] {
+  return codeSpansOf(text)
+    .filter((code) => /^[a-z][a-z\d./-]*(\/|\.(tsx?|mjs|css))$/.test(code))
+    .filter((code) => !/^(dist|assets|vite\.config)/.test(code))
+    .filter((code) => !SOURCES.some((path) => path.endsWith(`/${code.replace(/\/$/, '')}`)));
+}
+
+describe.each(PAGES)('$path', (page) => {
+  test('its links lead somewhere, and the sources it names exist', () => {
+    expect([...deadLinks(page), ...missingSources(page)]).toEqual([]);
+  });
+
+  test('is short enough to read', () => {
+    expect(page.text.split('\n').length).toBeLessThan(page === readme ? 200 : 220);
+  });
+});
+
+test('a dead link, a dead anchor and a missing source are noticed', () => {
+  const text = '[a](#layers) [b](#there) [c](no.md) [d](../README.md#no) `kernel/no.ts` `ui/`';
+  const page = { path: 'src/README.md', text };
+  expect(deadLinks(page)).toEqual(['#there', 'no.md', '../README.md#no']);
+  expect(missingSources(page)).toEqual(['kernel/no.ts']);
+});
+
+test('every page can be reached from the README', () => {
+  const reached = new Set([readme.path]);
+  for (const path of reached) {
+    for (const { target } of linksOf(pageAt(path))) if (target.endsWith('.md')) reached.add(target);
+  }
+  expect(PAGES.map(({ path }) => path).filter((path) => !reached.has(path))).toEqual([]);
+});
+
+describe("the engine's JSON examples, each laid over the complete one, are scenarios that run", () => {
+  const [complete] = blocksOf(pageAt('src/engine/scenario/README.md').text, 'json');
+  const examples = PAGES.filter(({ path }) => path.startsWith('src/engine/')).flatMap(
+    ({ path, text }) => blocksOf(text, 'json').map((json, at) => [path, at + 1, json] as const),
+  );
+
+  test.each(examples)('%s, example %i', (_, __, json) => {
+    const read = readRunFile(JSON.stringify({ ...JSON.parse(complete!), ...JSON.parse(json) }));
+    if (!read.ok) throw new Error(JSON.stringify(read.problem));
+    const { report } = simulateRun(read.file.run, null);
+    expect(report.operations.invoked).toBeGreaterThan(0);
+    if (json.includes('"drop"'))
+      expect(report.operations).toMatchObject({ invoked: 1, unknown: 1 });
+  });
+});
+
+test.each(['cp', 'ap', 'tunable'] as const)("the README's figures for %s are measured", (mode) => {
+  const row = readme.text.split('\n').find((line) => line.startsWith(`| \`${mode}\``));
+  const run = { scenario: 'mumbai-island-cut', mode, seed: 1, settings: [], interventions: [] };
+  const { report } = simulateRun({ ...run, engineRevision: ENGINE_REVISION }, null);
+  const { availability, consistency, latencyMs, operations } = report;
+  expect(row?.split(/ *\| */).slice(3, -1)).toEqual([
+    `${(100 * availability.overall!).toFixed(1)} %`,
+    String(consistency.violations),
+    String(consistency.staleReads),
+    String(consistency.lostWrites),
+    `${latencyMs.write.p50!.toFixed(1)} ms`,
+  ]);
+  expect(readme.text).toContain(`${operations.invoked.toLocaleString('en')} operations`);
+});
