@@ -5,6 +5,7 @@ import { says as indiaDcCut } from './systems/india-dc-cut.ts';
 import { says as merging } from './systems/merging.ts';
 import { says as mumbai } from './systems/mumbai.ts';
 import { says as mumbaiIslandCut } from './systems/mumbai-island-cut.ts';
+import { says as paytm } from './systems/paytm.ts';
 import { says as trains } from './systems/trains.ts';
 import { says as upiEvening } from './systems/upi-evening.ts';
 
@@ -20,4 +21,5 @@ export const SYSTEM_WORDS: Readonly<Record<string, SystemWords>> = {
   trains: told(trains),
   merging: told(merging),
   'upi-evening': upiEvening,
+  paytm,
 };

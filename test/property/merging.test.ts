@@ -208,7 +208,7 @@ test('whoever writes into a long page looks at each letter a few times, not once
 const writing = (words: string) =>
   ({ kind: 'act', name: 'write', fields: { text: words } }) as const;
 const confirmed = (words: string) =>
-  ({ change: writing(words), outcome: 'ok', from: 0, to: 1 }) as const;
+  ({ id: 1, change: writing(words), outcome: 'ok', from: 0, to: 1 }) as const;
 
 test('a page takes 500 signs, removed ones too, and refuses what is more as a whole', () => {
   const { change, initial } = KINDS.text;

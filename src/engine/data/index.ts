@@ -1,10 +1,14 @@
 /** All kinds of data, each one record in its folder. */
 import { account } from './account/record.ts';
 import { board } from './board/record.ts';
+import { orders } from './clearing/orders.ts';
+import { clearing } from './clearing/record.ts';
 import { counter } from './counter/record.ts';
-import { shares } from './counter/shares.ts';
+import { rights, shares } from './counter/shares.ts';
+import { ledgerWith } from './ledger/record.ts';
 import { payments, saga, twoPhase } from './payments/record.ts';
 import { set } from './set/record.ts';
+import { terminal } from './terminal/record.ts';
 import { text } from './text/record.ts';
 import { wallet } from './wallet/record.ts';
 
@@ -19,5 +23,9 @@ export const KINDS = {
   payments,
   saga,
   'two-phase': twoPhase,
+  ledger: ledgerWith(rights),
+  terminal,
+  orders,
+  clearing,
 };
 export type KindName = keyof typeof KINDS;

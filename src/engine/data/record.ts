@@ -2,6 +2,7 @@
  * A kind of data as the rest of the engine knows it: one record, in the folder of the kind. What a key holds
  * is the kind's own; protocols carry it, and ask the kind what a change makes of it.
  */
+import { CALLERS, STEPS, clientOf, operationId, ordinalOf } from '../model.ts';
 import type {
   Change,
   ClientId,
@@ -53,6 +54,22 @@ export interface At {
   readonly shown?: Content;
   /** By the copy's clock; a log has none. */
   readonly now?: Micros;
+  /** Of a kind that `needsOthers`: what each other copy is known to have; null: nothing. Absent under a log. */
+  readonly others?: readonly (Content | null)[];
+}
+
+/** A copy, and those of the others that it hears. */
+export interface Among {
+  readonly replica: ReplicaId;
+  readonly copies: number;
+  readonly heard: readonly ReplicaId[];
+}
+
+/** What a scenario says of a group of keys, as far as their kind of data goes by it. */
+export interface Options {
+  readonly join?: string;
+  readonly limit?: number | 'share';
+  readonly every?: Micros;
 }
 
 /** A rule that answers from now on, and the copy that goes over to it. */
@@ -67,6 +84,7 @@ export interface Moving {
 
 /** A change that somebody asked for, and what they know of it. */
 export interface Asked {
+  readonly id: OperationId;
   readonly change: Change;
   readonly outcome: Outcome | null;
   readonly from: Micros;
@@ -88,6 +106,13 @@ export interface Call {
   readonly patience?: Micros;
 }
 
+/** Id of a step of a payment, at the bank that is asked for it. */
+export const stepId = (payment: OperationId, step: number): OperationId =>
+  operationId(CALLERS + clientOf(payment), STEPS * ordinalOf(payment) + step);
+
+/** Which service keeps the account with this address. */
+export const bankOf = (address: Key): string => address.slice(0, address.indexOf(':'));
+
 /** Yes, or why not. */
 export type Told = 'ok' | 'insufficient' | 'returned';
 
@@ -98,6 +123,21 @@ export interface Kind {
   readonly name: string;
   /** Links count by position: only ever append. Absent: people pay from it, and add to it. */
   readonly acts?: readonly ActForm[];
+  /** Of a kind without acts that keeps each change: what people may ask for. Nobody replaces it. */
+  readonly only?: readonly ('pay' | 'add')[];
+  /** What is otherwise with these options. */
+  readonly under?: (options: Options) => Partial<Kind>;
+  /** Where it merges: its "no" rests on what other copies have confirmed. */
+  readonly needsOthers?: true;
+  /** Where it merges: what a copy changes by itself, once a second; null: nothing. */
+  readonly tend?: (content: Content, among: Among) => Content | null;
+  /** Changes wait for the act `batch`, which a log gives it at set times. `first`: the oldest that waits. */
+  readonly batches?: {
+    readonly every: Micros;
+    readonly first: (content: Content) => OperationId | undefined;
+  };
+  /** Of a kind that calls: the kind of data that its key holds at the service that it names; default `account`. */
+  readonly home?: string;
   /** What a key holds for which the scenario gives this number. */
   readonly initial: (written: number) => Content;
   /** What a change leaves behind; null: the answer is no. The same for the same arguments. */

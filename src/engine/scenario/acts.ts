@@ -44,7 +44,9 @@ export function checkChange(
   path: string,
 ): Refused | null {
   const acts = actsOf(service, key);
-  const names = acts.length > 0 ? acts.map(({ name }) => name) : ['pay', 'add'];
+  const { only } = kindsOf(service)(key);
+  if (only?.some((kind) => kind === change.kind)) return null;
+  const names = acts.length > 0 ? acts.map(({ name }) => name) : (only ?? ['pay', 'add']);
   const isAct = change.kind === 'act';
   const form = isAct ? acts.find(({ name }) => name === change.name) : undefined;
   if (form) {
@@ -52,9 +54,9 @@ export function checkChange(
     return checkFields(form, fields, payeesOf(service), `${path}.fields`);
   }
   // Whoever replaces what merges would leave others' changes out.
-  const replaces = change.kind === 'set' && mergesAt(service, key);
+  const replaces = only !== undefined || (change.kind === 'set' && mergesAt(service, key));
   // What only services ask for, nobody else does.
-  const isClosed = acts.length === 0 && kindsOf(service)(key).told !== undefined;
+  const isClosed = acts.length === 0 && !only && kindsOf(service)(key).told !== undefined;
   if (!isAct && acts.length === 0 && !replaces && !isClosed) return null;
   const received = isAct ? change.name : change.kind;
   const parameters = { expected: isClosed ? 'check' : names.join(' | '), received };
@@ -111,7 +113,7 @@ function misfit({ is }: ActField, value: string | number): string | null {
 /** A crowd pays and adds: of what holds more than a number it only reads, and what merges it never replaces. */
 export function checkWorkload(
   service: ServiceSettings,
-  { keys, readShare, blind = false, payees }: Workload,
+  { keys, readShare, blind = false, payees, change = 'pay' }: Workload,
   path: string,
 ): Refused | null {
   if (readShare === 1) return null;
@@ -119,7 +121,11 @@ export function checkWorkload(
   const bars = (forms: readonly ActForm[]): boolean => forms.length > 0 && !forms.some(takes);
   if (keys.some((key) => bars(actsOf(service, key))))
     return refused('out-of-range', `${path}.readShare`, { expected: '1', received: readShare });
-  return blind && (payees !== undefined || keys.some((key) => mergesAt(service, key)))
+  const only = keys.flatMap((key) => kindsOf(service)(key).only?.join(' | ') ?? []);
+  const expected = only.find((kinds) => !kinds.includes(change));
+  if (expected) return refused('out-of-range', `${path}.change`, { expected, received: change });
+  const isKept = payees !== undefined || only.length > 0;
+  return blind && (isKept || keys.some((key) => mergesAt(service, key)))
     ? refused('out-of-range', `${path}.blind`, { expected: 'false', received: 'true' })
     : null;
 }

@@ -13,8 +13,10 @@ export const kindsAmong =
     if (!keys) return allWallets;
     const groups = Object.entries(keys)
       .toSorted(([a], [b]) => b.length - a.length)
-      .map(([beginning, { kind, join }]): readonly [string, Kind] => {
-        const { join: merge, move, siblings, ...known } = kinds[kind] ?? wallet;
+      .map(([beginning, options]): readonly [string, Kind] => {
+        const { kind, join } = options;
+        const plain = kinds[kind] ?? wallet;
+        const { join: merge, move, siblings, ...known } = { ...plain, ...plain.under?.(options) };
         const merging = merge && { join: merge, ...(move && { move }) };
         const joining = join === 'merge' ? merging : siblings;
         return [beginning, join === 'last-writer' || !join ? known : { ...known, ...joining }];

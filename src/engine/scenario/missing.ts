@@ -30,7 +30,7 @@ function lacking(
       if (!join || !missing || (part && !(part.service === service && part.has(key)))) return 0;
       const asked = history.flatMap(({ op, outcome, invokedAt, finishedAt, ...one }): Asked[] =>
         one.service === service && op.f === 'update' && op.key === key
-          ? [{ change: op.change, outcome, from: invokedAt, to: finishedAt }]
+          ? [{ id: one.id, change: op.change, outcome, from: invokedAt, to: finishedAt }]
           : [],
       );
       const first = simulation.begins(service, key);

@@ -1,6 +1,7 @@
 /** Services that carry out payments together: a log keeps them, and each address is that of an account. */
 import { contradiction, unknown } from '../format/checks.ts';
 import type { Refused } from '../format/checks.ts';
+import { refused } from '../format/problem.ts';
 import { bankOf } from '../data/payments/record.ts';
 import { KINDS } from '../data/index.ts';
 import type { Kind } from '../data/record.ts';
@@ -27,9 +28,17 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Refused
         `${path}.keys`,
       );
     }
-    const homeless = remembers.find(
-      (key) => kindAt(id, key)?.calls && kindAt(bankOf(key), key)?.name !== KINDS.account.name,
-    );
+    const intervals = remembers.flatMap((key) => kindAt(id, key)?.batches?.every ?? []);
+    const other = intervals.find((every) => every !== intervals[0]);
+    if (other !== undefined)
+      return refused('out-of-range', `${path}.keys`, {
+        expected: `${intervals[0]} µs`,
+        received: other,
+      });
+    const homeless = remembers.find((key) => {
+      const { calls, home = KINDS.account.name } = kindAt(id, key)!;
+      return calls && kindAt(bankOf(key), key)?.name !== home;
+    });
     if (homeless !== undefined) return unknown('key', homeless, `${path}.initial.${homeless}`);
   }
   return null;

@@ -119,6 +119,8 @@ const service = v.strictObject({
         kind: v.picklist(Object.keys(KINDS) as KindName[]),
         join: v.exactOptional(v.picklist(['last-writer', 'merge', 'siblings'])),
         unit: v.exactOptional(v.picklist(UNITS)),
+        limit: v.exactOptional(v.union([integer(0, LIMITS.money), v.literal('share')])),
+        every: v.exactOptional(timer),
       }),
     ),
   ),

@@ -55,9 +55,14 @@ export function checkServices(scenario: Scenario, known: Names): Refused | null 
 
 /** Only what its kind of data can do with two versions, and counts. */
 function checkKind(
-  { kind, join = 'last-writer', unit }: KeySettings,
+  { kind, join = 'last-writer', unit, limit, every }: KeySettings,
   path: string,
 ): Refused | null {
+  const takesLimit = kind === 'ledger' || (kind === 'terminal' && limit !== 'share');
+  if (limit !== undefined && !takesLimit)
+    return refused('contradicts', `${path}.limit`, { with: `${path}.kind` });
+  if (every !== undefined && kind !== 'clearing')
+    return refused('contradicts', `${path}.every`, { with: `${path}.kind` });
   const { join: merges, siblings }: Kind = KINDS[kind];
   const joins = ['last-writer', ...(merges ? ['merge'] : []), ...(siblings ? ['siblings'] : [])];
   if (!joins.includes(join))

@@ -110,6 +110,13 @@ export interface KeySettings {
   join?: 'last-writer' | 'merge' | 'siblings';
   /** What its number counts; absent: a number and no more. */
   unit?: Unit;
+  /**
+   * Rupees that are approved without asking anybody. Of a `ledger` that merges: by each copy, until all have
+   * confirmed them; `share`: its part of the balance; absent: any. Of a `terminal`: in one sale; default 500.
+   */
+  limit?: number | 'share';
+  /** Of `clearing`: from one batch to the next; default half an hour. */
+  every?: Micros;
 }
 
 /** A client: a phone (named, acts by hand) or one of a crowd (has a workload). */

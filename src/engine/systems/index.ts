@@ -1,5 +1,6 @@
 /** All systems, each a folder of its own. */
 import { MERGING } from './merging/index.ts';
+import { PAYTM } from './paytm/index.ts';
 import type { Claimed, System } from './system.ts';
 import { TRAINS } from './trains/index.ts';
 import { UPI } from './upi/index.ts';
@@ -7,4 +8,4 @@ import { UPI } from './upi/index.ts';
 export const SYSTEMS: readonly System[] = [TRAINS, MERGING];
 
 /** With those that the page does not show. */
-export const MEASURED: readonly Claimed[] = [...SYSTEMS, UPI];
+export const MEASURED: readonly Claimed[] = [...SYSTEMS, UPI, PAYTM];

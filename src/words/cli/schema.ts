@@ -79,6 +79,9 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   'services.*.keys.*.kind': 'The kind of data.',
   'services.*.keys.*.join':
     'Two versions that know nothing of each other: the later write wins (default), the kind merges them, or both stay until somebody writes the next (siblings).',
+  'services.*.keys.*.limit':
+    'Rupees that are approved without asking anybody. Of a ledger that merges: by each copy, until all have confirmed them; share: its part of the balance; absent: any. Of a terminal: in one sale; default 500.',
+  'services.*.keys.*.every': 'Of clearing: from one batch to the next; default half an hour.',
   'services.*.keys.*.unit':
     'What its number counts, for the sentences of the page; absent: a number and no more.',
   'cuts[].groups[].hosts': 'Ids of the machines on this side.',

@@ -89,6 +89,9 @@ const written = (it: KeptHi): SpaceTimeMessages => ({
       gather: (p) => `Ek timer poora hua: ${p.place} leader ko kaafi der dhoondh chuka.`,
       call: (p) =>
         `Ek timer poora hua: ${p.place} doosri service ke jawab ka kaafi intezaar kar chuka.`,
+      batch: (p) => `Ek timer poora hua: ${p.place} ki ghadi mein agle batch ka time ho gaya.`,
+      tend: (p) =>
+        `Ek timer poora hua: ${p.place} apne hisse mein se un copies ko deta hai jinke paas kam hai.`,
       hints: (p) =>
         `Ek timer poora hua: ${p.place} dekhta hai ki rakhi hui parchiyan kisko de sakta hai.`,
       'anti-entropy': (p) =>

@@ -51,6 +51,10 @@ const BARE = {
   payments: 'list',
   saga: 'list',
   'two-phase': 'list',
+  ledger: 'rupees',
+  terminal: 'rupees',
+  orders: 'rupees',
+  clearing: 'rupees',
 } as const;
 
 /** By `keys`, of which the longest beginning counts, as the engine reads them. */

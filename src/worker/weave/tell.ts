@@ -16,8 +16,10 @@ const TIMERS: Readonly<Record<NamedTimer, true>> = {
   heartbeat: true,
   gather: true,
   call: true,
+  batch: true,
   hints: true,
   'anti-entropy': true,
+  tend: true,
 };
 
 export function wovenOf({ flight, endedAt }: Passage, lit: Lit = null): WovenMessage {

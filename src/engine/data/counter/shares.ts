@@ -14,7 +14,9 @@
  * it has sold nobody else can know, and a part of what may be gone already is no right to anything.
  */
 import type { Content, ReplicaId } from '../../model.ts';
-import type { At, Kind, Moving } from '../record.ts';
+import type { Among, At, Kind, Moving } from '../record.ts';
+import { gainOf, give, joinGifts } from './gifts.ts';
+import type { Gifts } from './gifts.ts';
 import { contentOf, counter, stateOf } from './record.ts';
 import type { State } from './record.ts';
 import { EMPTY, join, netOf, total } from './state.ts';
@@ -33,6 +35,7 @@ interface Shared extends State {
   readonly versions?: Notes;
   /** The last time that a log began; absent: never, or in the beginning. */
   readonly log?: Notes;
+  readonly gifts?: Gifts;
 }
 
 const sharedOf = (content: Content): Shared => stateOf(content);
@@ -41,12 +44,13 @@ const isWhole = ({ of, copies }: Notes): boolean => of.length === copies;
 
 /** What one copy may take by itself. */
 function partOf(state: Shared, replica: ReplicaId, copies: number): number {
-  const { from, versions } = state;
+  const { from, versions, gifts } = state;
   if (versions && !isWhole(versions)) return 0;
   const then = versions ?? EMPTY;
   const left = from + total(then);
   const part = Math.floor(left / copies) + (replica < left % copies ? 1 : 0);
-  return part + netOf(state, replica) - netOf(then, replica);
+  const gain = gainOf(gifts, versions?.since ?? 0, replica);
+  return part + gain + netOf(state, replica) - netOf(then, replica);
 }
 
 /** What a log may take: all but the parts of copies that may have sold of them without its knowledge. */
@@ -90,12 +94,33 @@ export const shares: Kind = {
     const [ours, theirs] = [sharedOf(a), sharedOf(b)];
     const versions = joined(ours.versions, theirs.versions);
     const log = joined(ours.log, theirs.log);
+    const gifts = joinGifts(ours.gifts, theirs.gifts);
     const all = {
       ...stateOf(counter.join!(a, b)),
       ...(versions && { versions }),
       ...(log && { log }),
+      ...(gifts && { gifts }),
     };
     return contentOf(all);
   },
   move: (content, moving) => contentOf(noted(sharedOf(content), moving)),
 };
+
+/** Each gives each poorer one its part of the difference: if all know the same, they are level after one round. */
+function levelled(content: Content, { replica, copies, heard }: Among): Content | null {
+  const state = sharedOf(content);
+  const own = partOf(state, replica, copies);
+  const amounts = heard
+    .map((other) => {
+      const difference = own - Math.max(0, partOf(state, other, copies));
+      return [other, Math.floor(difference / (heard.length + 1))] as const;
+    })
+    .filter(([, amount]) => amount > 0);
+  if (amounts.length === 0) return null;
+  const gifts = give(state.gifts, state.versions?.since ?? 0, replica, amounts);
+  const after: Shared = { ...state, gifts };
+  return contentOf(after);
+}
+
+/** The same with transfers: what one copy does not spend comes to those that do, while they hear each other. */
+export const rights: Kind = { ...shares, tend: levelled };

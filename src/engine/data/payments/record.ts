@@ -2,9 +2,9 @@
  * What the switch between banks keeps of one customer: each payment that they asked for, and how far it came.
  * A key is the customer's address, and that of their account: the service that keeps it, a colon, their name.
  */
-import { CALLERS, STEPS, clientOf, operationId, ordinalOf } from '../../model.ts';
+import { STEPS, ordinalOf } from '../../model.ts';
 import type { Change, Content, Json, Key, OperationId } from '../../model.ts';
-import { fieldsOf } from '../record.ts';
+import { bankOf, fieldsOf, stepId } from '../record.ts';
 import type { Call, Kind, Returned, Told } from '../record.ts';
 import { HASTY, LATER_PAUSES, ONCE, PATIENCE, SAGA, TWO_PHASE, UPI } from './stages.ts';
 import type { Rule, Stage, Stages, Step } from './stages.ts';
@@ -30,12 +30,7 @@ const contentOf = (payments: readonly Payment[]): Content => ({
   is: payments as unknown as Json,
 });
 
-/** Id of a step of a payment, at the bank that is asked for it. */
-export const stepId = (payment: OperationId, step: number): OperationId =>
-  operationId(CALLERS + clientOf(payment), STEPS * ordinalOf(payment) + step);
-
-/** Which service keeps the account with this address. */
-export const bankOf = (address: Key): string => address.slice(0, address.indexOf(':'));
+export { bankOf, stepId };
 
 function callOf(payment: Payment, payer: Key, { silent }: Rule, { step, at, act, of }: Step): Call {
   const asked = at === 'payer' ? payer : payment.to;

@@ -15,6 +15,7 @@ import {
 import type { MerkleNode, MerkleTree } from '../../causality/merkle.ts';
 import type { ReplicaId } from '../../model.ts';
 import { settleAll } from './ages.ts';
+import { confirm } from './confirmed.ts';
 import { isAlive } from './failure-detector.ts';
 import { apply, isOwner, nameOf, supersedes } from './store.ts';
 import type { DynamoMessage, Step, Version } from './types.ts';
@@ -50,7 +51,10 @@ export function onMerkle(
 ): void {
   const tree = treeWith(step, from);
   const different = differing(tree, depth, nodes);
-  if (depth === 0 && different.length === 0) settleAll(step, from);
+  if (depth === 0 && different.length === 0) {
+    settleAll(step, from);
+    for (const version of sharedWith(step, from)) confirm(step, from, version);
+  }
   if (different.length === 0) return;
   if (depth < LEAF_DEPTH) {
     const all = childrenOf(tree, depth, different);

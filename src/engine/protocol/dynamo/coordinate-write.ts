@@ -5,6 +5,7 @@
 import { appended } from '../../model.ts';
 import type { OperationId, ReplicaId, Reply } from '../../model.ts';
 import { owe, settle, tellsAges } from './ages.ts';
+import { confirm } from './confirmed.ts';
 import { hintFor } from './hinted-handoff.ts';
 import { merges } from './joining.ts';
 import { shortage } from './levels.ts';
@@ -42,8 +43,9 @@ export function startWrite(step: Step, version: Version, readFrom: readonly Repl
   out.note({ kind: 'coordinated', operation, key, phase: 'write', asked });
   owe(step, version);
   // Whoever tells ages must know after a crash what others have of it.
-  if (tellsAges(config)) apply(step, version);
-  // The copies leave before our own disk has synced: nobody waits for anybody else's.
+  // So must whoever makes a change that merges, be the key its own or not: its next one is made of it.
+  if (tellsAges(config) || merges(version)) apply(step, version);
+  // Else the copies leave before our own disk has synced: nobody waits for anybody else's.
   for (const { replica, owner } of targets) {
     if (replica !== state.self) out.send(replica, { kind: 'copy', owner, version });
   }
@@ -51,8 +53,6 @@ export function startWrite(step: Step, version: Version, readFrom: readonly Repl
     out.setTimer(`operation/${operation}`, config.writeTimeout, config.writeTimeout);
   }
   const own = targets.find(({ replica }) => replica === state.self);
-  // Whoever makes a change keeps it, be the key its own or not: its next one is made of it.
-  if (merges(version)) apply(step, version);
   if (own !== undefined) take(step, own.owner, version);
   const acked = [...(own === undefined ? [] : [state.self]), ...hinted];
   onAcks(step, { version, readFrom, targets, required }, acked, false);
@@ -87,6 +87,7 @@ export function onCopyAck(step: Step, from: ReplicaId, operation: OperationId): 
   const writing = step.state.coordinations.get(operation);
   if (writing?.kind !== 'writing' || writing.acked.includes(from)) return;
   settle(step, from, writing.write.version);
+  confirm(step, from, writing.write.version);
   onAcks(step, writing.write, appended(writing.acked, from), writing.answered);
 }
 

@@ -19,6 +19,7 @@ import { walkOf } from './ring.ts';
 import { NOT_HEARD, measure } from './round-trips.ts';
 import { noReadTimes, onSpeculationTimer } from './speculation.ts';
 import { initialVersion, isOwner, readable, replay } from './store.ts';
+import { armTending, onTendTimer } from './tending.ts';
 import type { DynamoMessage, DynamoState, DynamoTypes, Step } from './types.ts';
 import { bytes, carries, messageClass, once, refusal, serves, serviceMicros } from './wire.ts';
 
@@ -38,6 +39,7 @@ export const dynamo: Protocol<DynamoTypes> = {
       contexts: new Map(),
       hints: [],
       debts: [],
+      confirmed: new Map(),
       upTo: config.members.map(() => NEVER),
       remembered: new Map(),
       declined: new Map(),
@@ -82,6 +84,7 @@ export const dynamo: Protocol<DynamoTypes> = {
         onHeartbeatTimer(step);
         out.setTimer('hints', config.hintInterval, config.hintInterval);
         armAntiEntropy(step);
+        armTending(step);
         return;
       case 'deliver':
         if (heard(step, input.from) && config.handOffAt === 'return') handOff(step, input.from);
@@ -91,6 +94,7 @@ export const dynamo: Protocol<DynamoTypes> = {
         if (input.timer === 'heartbeat') onHeartbeatTimer(step);
         else if (input.timer === 'hints') onHintsTimer(step);
         else if (input.timer === 'anti-entropy') onAntiEntropyTimer(step);
+        else if (input.timer === 'tend') onTendTimer(step);
         else onOperationTimer(step, input.timer);
         return;
       case 'invoke':
@@ -112,6 +116,7 @@ export const dynamo: Protocol<DynamoTypes> = {
       ...state,
       store: new Map(state.store),
       contexts: new Map(state.contexts),
+      confirmed: new Map(state.confirmed),
       remembered: new Map(state.remembered),
       declined: new Map(state.declined),
       coordinations: new Map(state.coordinations),

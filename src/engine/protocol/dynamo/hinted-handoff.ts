@@ -5,6 +5,7 @@
 import { INITIAL } from '../../model.ts';
 import type { ReplicaId } from '../../model.ts';
 import { NEVER, owe, settle, tellsAges } from './ages.ts';
+import { confirm } from './confirmed.ts';
 import { isAlive } from './failure-detector.ts';
 import { addHint, apply, nameOf, removeHints, storeHint } from './store.ts';
 import type { Step, Version } from './types.ts';
@@ -33,8 +34,9 @@ export function onHandoff(step: Step, from: ReplicaId, versions: readonly Versio
 
 export function onHandoffAck(step: Step, owner: ReplicaId, ids: readonly number[]): void {
   for (const hint of step.state.hints) {
-    if (hint.owner === owner && ids.includes(nameOf(hint.version)))
-      settle(step, owner, hint.version);
+    if (hint.owner !== owner || !ids.includes(nameOf(hint.version))) continue;
+    settle(step, owner, hint.version);
+    confirm(step, owner, hint.version);
   }
   const versions = removeHints(step, owner, ids);
   if (versions.length === 0) return;

@@ -41,7 +41,7 @@ export function joined(a: MergingVersion, b: MergingVersion, config: DynamoConfi
 /** `content` is what a change has made of `base`; the new version holds that change, too. */
 export function changed(
   base: MergingVersion,
-  { id }: Request,
+  { id }: Pick<Request, 'id'>,
   content: Content,
   stamp: Version['stamp'],
 ): MergingVersion {

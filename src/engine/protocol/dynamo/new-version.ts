@@ -3,6 +3,7 @@ import type { Stamp } from '../../causality/stamp.ts';
 import { NO_HISTORY, advance, join } from '../../causality/version-vector.ts';
 import type { At } from '../../data/record.ts';
 import type { Content, Micros, Operation, Request } from '../../model.ts';
+import { othersOf } from './confirmed.ts';
 import { changed, joined } from './joining.ts';
 import type { MergingVersion } from './joining.ts';
 import { stored } from './store.ts';
@@ -34,7 +35,8 @@ export function newVersion(
 
 type Update = Request & { readonly op: Extract<Operation, { f: 'update' }> };
 
-const whoseChange = ({ state, config, now }: Step, { client, shown }: Request): At => ({
+const whoseChange = ({ state, config, now }: Step, { id, client, shown }: Request): At => ({
+  id,
   replica: state.self,
   copies: config.members.length,
   client,
@@ -66,12 +68,13 @@ export function mergingVersion(
   const { state, config } = step;
   const { key, change } = request.op;
   const base = joined(read, stored(state, config, key) as MergingVersion, config);
-  const { change: changing, join: joining } = config.kindOf(key);
+  const { change: changing, join: joining, needsOthers } = config.kindOf(key);
   // What its client has seen may not have come here yet. It needs no mention in `merged`: whoever takes in
   // this change takes that in with it.
   const { shown } = request;
   const known = shown ? joining!(base.value, shown) : base.value;
-  const content = changing(known, change, whoseChange(step, request));
+  const at = { ...whoseChange(step, request), ...(needsOthers && { others: othersOf(step, key) }) };
+  const content = changing(known, change, at);
   return content && changed(base, request, content, nextStamp(step, request, base));
 }
 

@@ -189,6 +189,7 @@ export type DynamoTimer =
   | 'heartbeat'
   | 'hints'
   | 'anti-entropy'
+  | 'tend'
   | `operation/${OperationId}`
   /** Time to ask one more copy. */
   | `operation/${OperationId}/more`;
@@ -307,6 +308,8 @@ export interface DynamoState {
   hints: readonly Hint[];
   /** What others are not known to have; kept only where ages are told. The list is replaced, never mutated. */
   debts: readonly Debt[];
+  /** By key and replica, what that is known to have; kept only where a kind of data goes by it. */
+  readonly confirmed: Map<Key, readonly (Version | null)[]>;
   /** By replica, up to when it vouches that all it wrote is here, by the steady clock. */
   readonly upTo: Micros[];
   /** The latest writes of each client that passed here; a retry is answered without a new stamp. */

@@ -134,7 +134,7 @@ export type RaftRecord =
  * `election` runs out on a follower that hears no leader, and on a leader that hears no majority.
  * `gather` ends the wait of requests that found no leader. `call`: another service has to be asked again.
  */
-export type RaftTimer = 'election' | 'heartbeat' | 'gather' | 'call';
+export type RaftTimer = 'election' | 'heartbeat' | 'gather' | 'call' | 'batch';
 
 export type RaftNote =
   | { readonly kind: 'became-pre-candidate'; readonly term: number }

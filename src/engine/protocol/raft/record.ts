@@ -5,6 +5,7 @@ import type { Micros } from '../../model.ts';
 import type { Built, Ground, ProtocolRecord } from '../record.ts';
 import { createRegisters, writerOf } from '../state-machine/register.ts';
 import { createRemembering } from '../state-machine/remembering.ts';
+import { createBatchingRaft } from './batching.ts';
 import { createCallingRaft } from './calling.ts';
 import { raftExtension } from './extension.ts';
 import { leaves } from './handover.ts';
@@ -48,10 +49,11 @@ function build(ground: Ground): Built {
   if (!kinds.some(({ told }) => told)) return built;
   const machine = createRemembering(registersUnder({ ...ground, kindOf }, 0), kindOf);
   const remembering = createRaft(machine, raftExtension);
-  const protocol = kinds.some(({ calls }) => calls)
+  const protocol = kinds.some(({ calls, batches }) => calls ?? batches)
     ? createCallingRaft(remembering, kindOf)
     : remembering;
-  return { ...built, protocol };
+  if (!kinds.some(({ batches }) => batches)) return { ...built, protocol };
+  return { ...built, protocol: createBatchingRaft(protocol, Object.keys(initial), kindOf) };
 }
 
 export const raft = {

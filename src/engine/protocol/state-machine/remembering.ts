@@ -44,7 +44,8 @@ export function createRemembering<S extends object>(
       const { id, op } = request;
       if (op.f !== 'update' || reply.outcome !== 'ok' || !kindOf(op.key).told) return reply;
       const { key, change } = op;
-      if (kindOf(key).calls && !state.changed.includes(key))
+      const { calls, batches } = kindOf(key);
+      if ((calls || batches) && !state.changed.includes(key))
         state.changed = [...state.changed, key];
       return toldBy(kindOf, reply, { id, key, change }) ?? { ...reply, pending: { key, change } };
     },

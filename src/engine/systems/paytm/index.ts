@@ -1,0 +1,29 @@
+import type { Scenario } from '../../scenario/types.ts';
+import type { Claimed, Variant } from '../system.ts';
+import { CLAIMS } from './claims.ts';
+import { paytm as scenario } from './scenario.ts';
+
+/** Cards and NEFT are the same whatever the wallet does. */
+function walletAlone(): Scenario {
+  const clients = scenario.clients.filter(({ service }) => service === 'wallet');
+  const ids = new Set(clients.map(({ id }) => id));
+  return {
+    ...scenario,
+    services: { wallet: scenario.services['wallet']! },
+    clients,
+    timeline: scenario.timeline.filter((act) => act.kind !== 'invoke' || ids.has(act.client)),
+  };
+}
+const alone: Variant = { scenario: walletAlone(), settings: [], interventions: [] };
+const under = (value: string): Variant => ({ ...alone, settings: [{ path: 'strategy', value }] });
+
+export const PAYTM: Claimed = {
+  scenario,
+  runs: {
+    merge: { scenario, settings: [], interventions: [] },
+    'later-wins': under('later-wins'),
+    'shared-out': under('shared-out'),
+    majority: { ...alone, mode: 'cp' },
+  },
+  claims: CLAIMS,
+};

@@ -1,0 +1,119 @@
+/** The list of conflicts adds up to what people were told less what the books cover, to the rupee. */
+import { expect, test } from 'vitest';
+import { ENGINE_REVISION, createSimulation } from '../../../src/engine/index.ts';
+import type { Simulation } from '../../../src/engine/index.ts';
+import { billOf, rupeesOf } from '../../../src/engine/scenario/bill.ts';
+import type { Conflict } from '../../../src/engine/scenario/bill.ts';
+import { PAYTM } from '../../../src/engine/systems/paytm/index.ts';
+import { ms } from '../runs.ts';
+import { BALANCE, CALM, IS_PROOF, balancesOf, breaking, cards, neft } from './stories.ts';
+import { told, toldPaid, wallet } from './stories.ts';
+
+const SETTLED = CALM + ms(15_000);
+
+const STAGES = {
+  merging: wallet({ join: 'merge', limit: 300 }),
+  'the later write wins': wallet({}),
+  rights: wallet({ join: 'merge', limit: 'share' }),
+  cards: cards(300),
+  neft: neft(),
+};
+
+/** From phones and from the signs of the copies alone, once those agree. */
+function difference(run: Simulation): number {
+  const [[service, { initial }]] = Object.entries(run.scenario.services) as [
+    [string, Simulation['scenario']['services'][string]],
+  ];
+  const [balance, ...others] = new Set(balancesOf(run, service));
+  if (others.length > 0) return Number.NaN;
+  return toldPaid(run) - (Object.values(initial)[0]! - Math.max(0, balance!));
+}
+
+const addsUp = (run: Simulation): boolean => {
+  const bill = billOf(run);
+  return rupeesOf(bill.conflicts) === bill.told - bill.covered && bill.told === toldPaid(run);
+};
+
+const kindsIn = new Set<string>();
+
+test.each(Object.entries(STAGES))(
+  'at every moment, and in the end by the signs alone: %s',
+  { timeout: 3_600_000 },
+  (_, services) => {
+    const wrong = breaking(
+      (story) => {
+        const run = told(story, services);
+        for (let time = ms(300); time < CALM; time += ms(700)) {
+          run.runUntil(time);
+          if (!addsUp(run)) return false;
+          for (const { kind } of billOf(run).conflicts) kindsIn.add(kind);
+        }
+        run.runUntil(SETTLED);
+        const { conflicts } = billOf(run);
+        for (const { kind } of conflicts) kindsIn.add(kind);
+        const isOver = conflicts.every(({ kind }) => kind !== 'waiting');
+        return isOver && addsUp(run) && rupeesOf(conflicts) === difference(run);
+      },
+      IS_PROOF ? 1000 : 12,
+    );
+    expect(wrong).toBeNull();
+  },
+);
+
+// So a list that left out any one kind would have been found.
+test('those runs had conflicts of every kind', () => {
+  expect([...kindsIn].sort()).toEqual([
+    'below-zero',
+    'declined',
+    'forgotten',
+    'late',
+    'untold',
+    'waiting',
+  ]);
+});
+
+test('a wallet that is paid from in fair weather has no conflict', () => {
+  const calm = { seed: 1, loss: 0, transport: 'tcp', disk: 0, troubles: [], switches: [] } as const;
+  const run = told({ ...calm, troubles: [], switches: [] }, wallet({ join: 'merge' }, 'cp'));
+  run.runUntil(SETTLED);
+  expect(billOf(run)).toEqual({ conflicts: [], told: toldPaid(run), covered: toldPaid(run) });
+  expect(toldPaid(run)).toBeGreaterThan(BALANCE - 150);
+});
+
+test('the episode: who paid what, where and when, and every claim in one run', () => {
+  const run = createSimulation({
+    ...PAYTM.runs['merge']!,
+    seed: 1,
+    engineRevision: ENGINE_REVISION,
+  });
+  const claims = PAYTM.claims.filter((claim) => claim.run === 'merge');
+  const end = ms(63_000);
+  for (const { id, at = end, measure, range } of claims.toSorted(
+    (a, b) => (a.at ?? end) - (b.at ?? end),
+  )) {
+    run.runUntil(at);
+    const value = measure(run);
+    expect([id, value >= range[0] && value <= range[1]]).toEqual([id, true]);
+  }
+  const ofFamily = ({ payments }: Conflict): boolean => !payments[0]!.client.startsWith('customer');
+  expect(billOf(run).conflicts.filter(ofFamily)).toEqual([
+    {
+      kind: 'below-zero',
+      way: 'wallet',
+      key: 'wallet',
+      from: 300,
+      rupees: 100,
+      payments: [
+        { client: 'kabir', site: 'delhi', at: ms(25_000), amount: 200 },
+        { client: 'divya', site: 'bengaluru', at: ms(27_000), amount: 200 },
+      ],
+    },
+    {
+      kind: 'declined',
+      way: 'card',
+      key: 'cards:family',
+      rupees: 300,
+      payments: [{ client: 'kabir-card', site: 'delhi', at: ms(32_000), amount: 300 }],
+    },
+  ]);
+});

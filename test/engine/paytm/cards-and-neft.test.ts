@@ -1,0 +1,182 @@
+/** Terminals that approve offline, and orders that wait for a batch: each rule, and a mistake that breaks it. */
+import { describe, expect, test } from 'vitest';
+import { orders } from '../../../src/engine/data/clearing/orders.ts';
+import { clearing } from '../../../src/engine/data/clearing/record.ts';
+import type { Call, Kind } from '../../../src/engine/data/record.ts';
+import { terminal } from '../../../src/engine/data/terminal/record.ts';
+import { ENGINE_REVISION } from '../../../src/engine/index.ts';
+import type { Scenario } from '../../../src/engine/index.ts';
+import { resolveScenario } from '../../../src/engine/scenario/settings.ts';
+import { billOf } from '../../../src/engine/scenario/bill.ts';
+import { A_OFF, balancesOf, cards, neft, script, stageOf, started, wallet } from './stories.ts';
+import type { Kinds } from './stories.ts';
+
+const without = (kind: Kind, leftOut: (call: Call) => boolean): Kind => ({
+  ...kind,
+  calls: (content, key) => kind.calls!(content, key).filter((call) => !leftOut(call)),
+});
+
+describe('a terminal that is cut off', () => {
+  function sales(kinds: Kinds = {}) {
+    const run = started(stageOf(cards(5000, 500)), 1, kinds);
+    const { act, pay, answers } = script(run);
+    act(2000, { kind: 'cut', fibres: A_OFF });
+    [501, 500, 500, 500, 499, 2, 1].forEach((amount, i) => pay(4000 + 2500 * i, 'cards-a', amount));
+    act(22_000, { kind: 'heal', fibres: A_OFF });
+    return { said: answers(30_000), left: balancesOf(run, 'cards') };
+  }
+  const RIGHT = {
+    said: ['returned', 'ok', 'ok', 'ok', 'ok', 'returned', 'ok'],
+    left: [3000, 3000, 3000],
+  };
+
+  test('approves up to Rs 500 a sale and Rs 2,000 in all, and each is taken once', () => {
+    expect(sales()).toEqual(RIGHT);
+  });
+
+  const isTaking = ({ change }: Call): boolean => change.kind === 'act' && change.name === 'take';
+  test.each<[string, Kind]>([
+    ['it has no floor limit', { ...terminal, under: () => terminal.under!({ limit: 10_000 }) }],
+    ['it forgets offline sales', without(terminal, (call) => isTaking(call) && !call.patience)],
+    ['it does not reverse what it has refused', without(terminal, (call) => !isTaking(call))],
+    [
+      'it sends an offline sale as a new one',
+      {
+        ...terminal,
+        calls: (content, key) =>
+          terminal.calls!(content, key).map((call) =>
+            isTaking(call) && !call.patience ? { ...call, id: call.id + 2 } : call,
+          ),
+      },
+    ],
+  ])('found out: %s', (_, mistaken) => {
+    // The issuer hears the terminal, and is not heard: what is asked for is done.
+    const unheard = (kinds: Kinds) => {
+      const run = started(stageOf(cards(5000, 500)), 1, kinds);
+      const { act, pay, answers } = script(run);
+      const pairs = ['b', 'c'].map((from): [string, string] => [from, 'a']);
+      act(2000, { kind: 'block', pairs });
+      pay(5000, 'cards-a', 600);
+      pay(8000, 'cards-a', 400);
+      act(12_000, { kind: 'unblock', pairs });
+      return { said: answers(20_000), left: balancesOf(run, 'cards') };
+    };
+    const right = [RIGHT, { said: ['returned', 'ok'], left: [4600, 4600, 4600] }];
+    expect(unheard({})).toEqual(right[1]);
+    expect([sales({ terminal: mistaken }), unheard({ terminal: mistaken })]).not.toEqual(right);
+  });
+});
+
+describe('orders', () => {
+  function paid(kinds: Kinds = {}) {
+    const run = started(stageOf(neft(1000)), 1, kinds);
+    const { act, pay, answers } = script(run);
+    const left: number[] = [];
+    const look = (at: number): void => {
+      answers(at);
+      left.push(Math.min(...balancesOf(run, 'neft')));
+    };
+    pay(2100, 'neft-b', 100);
+    act(4500, { kind: 'cut', fibres: A_OFF });
+    pay(5000, 'neft-a', 200);
+    pay(5100, 'neft-a', 800);
+    act(6000, { kind: 'crash', host: 'a' });
+    act(7000, { kind: 'restart', host: 'a' });
+    act(10_100, { kind: 'heal', fibres: A_OFF });
+    for (const at of [3900, 4400, 11_900, 20_000]) look(at);
+    const conflicts = billOf(run).conflicts.map(({ kind, rupees }) => [kind, rupees]);
+    return { said: answers(20_000), left, conflicts };
+  }
+  const RIGHT = {
+    said: ['ok', 'ok', 'ok'],
+    left: [1000, 900, 900, 700],
+    conflicts: [
+      ['declined', 800],
+      ['late', 0],
+    ],
+  };
+
+  test('are accepted at once, outlast a cut and a crash, and are paid with a batch while money lasts', () => {
+    expect(paid()).toEqual(RIGHT);
+  });
+
+  test.each<[string, Kinds]>([
+    [
+      'a book that hands an order in only once',
+      {
+        orders: {
+          ...orders,
+          calls: (content, key) =>
+            orders.calls!(content, key).map((call) => ({ ...call, pauses: [3_600_000_000] })),
+        },
+      },
+    ],
+    [
+      'a centre that takes each handing in for a new order',
+      {
+        clearing: {
+          ...clearing,
+          change: (seen, asked, at) =>
+            clearing.change(clearing.change(seen, asked, at)!, asked, {
+              ...at,
+              id: at.id! + (JSON.stringify(seen).includes(String(at.id)) ? 1 : 0),
+            }),
+        },
+      },
+    ],
+    [
+      'a centre that pays at once',
+      { clearing: { ...clearing, under: () => clearing.under!({ every: 50_000 }) } },
+    ],
+  ])('found out: %s', (_, kinds) => {
+    expect(paid(kinds)).not.toEqual(RIGHT);
+  });
+});
+
+describe('a scenario is refused, with the field at fault', () => {
+  const faultOf = (scenario: Scenario, path: string, value: string | number | boolean) => {
+    const run = { scenario, seed: 1, interventions: [], engineRevision: ENGINE_REVISION };
+    const resolved = resolveScenario({ ...run, settings: [{ path, value }] });
+    return resolved.ok ? null : resolved.problem.path;
+  };
+  const stage = stageOf({ ...wallet({ join: 'merge' }), ...cards(), ...neft() });
+  test.each<[string, string | number]>([
+    ['services.wallet.keys.wallet.limit', -1],
+    ['services.wallet.keys.wallet.limit', 'half'],
+    ['services.wallet.keys.wallet.every', 1_000_000],
+    ['services.cards-a.keys.cards:one.limit', 'share'],
+    ['services.neft.keys.neft:one.limit', 5],
+  ])('%s = %s', (path, value) => {
+    expect(faultOf(stage, path, value)).toBe(path);
+  });
+
+  test('an order book whose account no clearing centre keeps', () => {
+    expect(faultOf(stage, 'services.cards-a.keys.cards:one.limit', 0)).toBeNull();
+    expect(faultOf(stage, 'services.neft-a.keys.neft:one.kind', 'terminal')).toBe(
+      'services.neft-a.initial.neft:one',
+    );
+  });
+
+  test('a clearing centre with two intervals', () => {
+    const centre = stage.services['neft']!;
+    const two = {
+      ...centre,
+      initial: { ...centre.initial, other: 0 },
+      keys: { ...centre.keys, other: { kind: 'clearing' as const } },
+    };
+    const scenario = { ...stage, services: { ...stage.services, neft: two } };
+    expect(faultOf(scenario, 'services.neft.keys.other.every', '2 s')).toBeNull();
+    expect(faultOf(scenario, 'services.neft.keys.other.every', '3 s')).toBe('services.neft.keys');
+  });
+
+  test.each([
+    ['wallet-a', 'set'],
+    ['cards-a', 'add'],
+    ['neft-a', 'set'],
+  ] as const)('%s may not %s', (client, kind) => {
+    const key = stage.clients.find(({ id }) => id === client)!.key!;
+    const act = { kind: 'change', key, change: { kind, amount: 5 } } as const;
+    const timeline = [{ kind: 'invoke', at: 1000, client, act } as const];
+    expect(faultOf({ ...stage, timeline }, 'name', 'small')).toBe('timeline.0.act.change.kind');
+  });
+});
