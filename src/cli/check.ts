@@ -13,25 +13,29 @@ import { CLI_WORDS } from '../words/cli/index.ts';
 import type { CliWords } from '../words/cli/index.ts';
 import { checkedJson, checkedText, notRead } from './check-text.ts';
 import { choice, languageOf, optionError } from './options.ts';
-import { UsageError } from './usage.ts';
-import type { Finding } from './usage.ts';
+import { NPM_RUN, UsageError } from './usage.ts';
+import type { Finding, Invocation } from './usage.ts';
 
-export const CHECK_USAGE =
-  'npm run --silent check -- <file> [--format jsonl|edn|log|auto] ' +
+export const checkUsage = (invocation: Invocation): string =>
+  `${invocation('check')} <file> [--format jsonl|edn|log|auto] ` +
   `[--model ${MODELS.join('|')}|causal|auto] [--init VALUE] [--json] [--lang en|hi-Latn|hi] [--help]`;
 
 const FORMATS = ['auto', 'jsonl', 'edn', 'log'];
 
-export async function check(argv: readonly string[]): Promise<string | Finding> {
+export async function check(
+  argv: readonly string[],
+  invocation = NPM_RUN,
+): Promise<string | Finding> {
   const language = languageOf(argv);
   const cli = CLI_WORDS[language];
   const { values, positionals } = parsed(argv, cli);
   choice(cli, '--lang', values.lang ?? language, Object.keys(CLI_WORDS));
   const format = choice(cli, '--format', values.format ?? 'auto', FORMATS);
   const model = choice(cli, '--model', values.model ?? 'auto', ['auto', ...MODELS, 'causal']);
-  if (values.help) return `${CHECK_USAGE}\n`;
+  if (values.help) return `${checkUsage(invocation)}\n`;
   const [path, ...others] = positionals;
-  if (path === undefined) throw new UsageError(cli.usage.whatToCheck({ usage: CHECK_USAGE }));
+  if (path === undefined)
+    throw new UsageError(cli.usage.whatToCheck({ usage: checkUsage(invocation) }));
   if (others.length > 0) throw new UsageError(cli.usage.oneFile({ given: positionals.join(', ') }));
 
   const judged: JudgedRecord[] = [];

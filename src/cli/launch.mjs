@@ -37,35 +37,16 @@ function contentHash() {
 }
 
 async function build(target) {
-  const { build: bundle } = await import('vite');
+  const { bundle } = await import('./bundle.mjs');
   mkdirSync(cache, { recursive: true });
   const folder = mkdtempSync(join(cache, 'build-'));
   try {
-    await bundle({
-      configFile: false,
-      root,
-      logLevel: 'silent',
-      publicDir: false,
-      ssr: { noExternal: true, external: ['vite', 'playwright'] },
-      build: {
-        ssr: join(root, 'src', 'cli', 'main.ts'),
-        outDir: folder,
-        target: 'node20',
-        minify: false,
-        rolldownOptions: { output: { entryFileNames: 'main.mjs', codeSplitting: false } },
-      },
-    });
+    await bundle(root, 'main', folder);
     renameSync(join(folder, 'main.mjs'), target);
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
-
-// A reader that closes the pipe early (`| head`) is no error.
-process.stdout.on('error', (error) => {
-  if (error.code !== 'EPIPE') throw error;
-  process.exit(0);
-});
 
 const target = join(cache, `${contentHash()}.mjs`);
 if (!existsSync(target)) await build(target);

@@ -6,7 +6,8 @@ import { LANGUAGES } from '../share/link.ts';
 import type { LinkLanguage } from '../share/link.ts';
 import { CLI_WORDS } from '../words/cli/index.ts';
 import type { CliWords } from '../words/cli/index.ts';
-import { UsageError } from './usage.ts';
+import { NPM_RUN, UsageError } from './usage.ts';
+import type { Invocation } from './usage.ts';
 
 export interface SimulateOptions {
   /** A built-in scenario's name, a file, a link or a bare fragment; null with --list or --help. */
@@ -31,8 +32,8 @@ export interface SimulateOptions {
   readonly language: LinkLanguage;
 }
 
-export const SIMULATE_USAGE =
-  'npm run --silent simulate -- <name | file.json | link> [--mode cp|ap|tunable] [--strategy NAME] [--as-shipped] [--set path=value]... ' +
+export const simulateUsage = (invocation: Invocation): string =>
+  `${invocation('simulate')} <name | file.json | link> [--mode cp|ap|tunable] [--strategy NAME] [--as-shipped] [--set path=value]... ` +
   '[--seed N] [--until 60s] [--runs N] [--history out.jsonl|out.edn] [--updates] [--trace out.json] [--list] [--json] [--lang en|hi-Latn|hi] [--help]';
 
 const RUNS_MAX = 100_000;
@@ -45,7 +46,7 @@ export function languageOf(argv: readonly string[]): LinkLanguage {
   return LANGUAGES.find((language) => language === named) ?? 'en';
 }
 
-export function simulateOptions(argv: readonly string[]): SimulateOptions {
+export function simulateOptions(argv: readonly string[], invocation = NPM_RUN): SimulateOptions {
   const words = CLI_WORDS[languageOf(argv)];
   const { usage } = words;
   const { values, positionals } = parsed(argv, words);
@@ -53,7 +54,7 @@ export function simulateOptions(argv: readonly string[]): SimulateOptions {
     throw new UsageError(usage.oneScenario({ given: positionals.join(', ') }));
   const what = positionals[0] ?? null;
   if (what === null && !values.list && !values.help) {
-    throw new UsageError(usage.whatToSimulate({ usage: SIMULATE_USAGE }));
+    throw new UsageError(usage.whatToSimulate({ usage: simulateUsage(invocation) }));
   }
   const runs = values.runs === undefined ? null : whole(words, '--runs', values.runs, 1, RUNS_MAX);
   if (runs !== null && (values.history ?? values.trace) !== undefined) {
@@ -109,7 +110,7 @@ function parsed(argv: readonly string[], words: CliWords) {
 }
 
 /** `--seed -1` is a bad number, which can be said, and not an option called 1. */
-function joined(argv: readonly string[]): string[] {
+export function joined(argv: readonly string[]): string[] {
   const words: string[] = [];
   for (const word of argv) {
     const before = words.at(-1) ?? '';

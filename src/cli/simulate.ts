@@ -12,22 +12,25 @@ import { ChromeTrace } from '../records/chrome-trace.ts';
 import { runText } from '../records/run-histories.ts';
 import { CLI_WORDS } from '../words/cli/index.ts';
 import type { CliWords } from '../words/cli/index.ts';
-import { SIMULATE_USAGE, simulateOptions } from './options.ts';
+import { simulateOptions, simulateUsage } from './options.ts';
 import type { SimulateOptions } from './options.ts';
 import { simulateMany } from './many.ts';
 import { simulateRun } from './report.ts';
 import type { Report } from './report.ts';
 import { sourceRun } from './source.ts';
 import { listText, manyText, reportText } from './text.ts';
-import { UsageError, problemLine } from './usage.ts';
+import { NPM_RUN, UsageError, problemLine } from './usage.ts';
 import type { Finding } from './usage.ts';
 import { warningsOf } from './warnings.ts';
 import type { Warning } from './source.ts';
 
 /** Resolves to the text for stdout, with what is to be said beside it. */
-export async function simulate(argv: readonly string[]): Promise<string | Finding> {
-  const options = simulateOptions(argv);
-  if (options.help) return `${SIMULATE_USAGE}\n`;
+export async function simulate(
+  argv: readonly string[],
+  invocation = NPM_RUN,
+): Promise<string | Finding> {
+  const options = simulateOptions(argv, invocation);
+  if (options.help) return `${simulateUsage(invocation)}\n`;
   const cli = CLI_WORDS[options.language];
   if (options.what === null) return options.json ? json(BUILT_IN.map(listed)) : listText(cli);
   const { run, end, warnings } = chosenRun(options.what, options, cli);

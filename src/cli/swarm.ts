@@ -7,11 +7,11 @@ import { choice, languageOf, optionError, whole } from './options.ts';
 import { swarmOf } from './swarm-runs.ts';
 import type { Swarmed } from './swarm-runs.ts';
 import { table } from './swarm-table.ts';
-import { UsageError } from './usage.ts';
-import type { Finding } from './usage.ts';
+import { NPM_RUN, UsageError } from './usage.ts';
+import type { Finding, Invocation } from './usage.ts';
 
-export const SWARM_USAGE =
-  'npm run --silent swarm -- [--runs N] [--from SEED] [--protocol raft|dynamo] [--bug NAME] [--sound] [--all] ' +
+export const swarmUsage = (invocation: Invocation): string =>
+  `${invocation('swarm')} [--runs N] [--from SEED] [--protocol raft|dynamo] [--bug NAME] [--sound] [--all] ` +
   '[--table] [--list-bugs] [--list-promises] [--json] [--lang en|hi-Latn|hi] [--help]';
 
 const RUNS = 1000;
@@ -20,12 +20,15 @@ const TABLE_RUNS = 2000;
 const RUNS_MAX = 10_000_000;
 const PROTOCOLS = [...new Set(MODES.map((mode) => ruleOf(mode).protocol))];
 
-export async function swarm(argv: readonly string[]): Promise<string | Finding> {
+export async function swarm(
+  argv: readonly string[],
+  invocation = NPM_RUN,
+): Promise<string | Finding> {
   const language = languageOf(argv);
   const words = CLI_WORDS[language];
   const values = parsed(argv, words);
   choice(words, '--lang', values.lang ?? language, Object.keys(CLI_WORDS));
-  if (values.help) return `${SWARM_USAGE}\n`;
+  if (values.help) return `${swarmUsage(invocation)}\n`;
   const json = values.json ?? false;
   if (values['list-bugs']) return listed(bugs(words), json);
   if (values['list-promises']) return listed(promises(words), json);

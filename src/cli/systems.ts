@@ -6,11 +6,11 @@ import { CLI_WORDS } from '../words/cli/index.ts';
 import type { CliWords } from '../words/cli/index.ts';
 import { choice, languageOf, optionError, whole } from './options.ts';
 import { claimsOf } from './systems-runs.ts';
-import { UsageError } from './usage.ts';
-import type { Finding } from './usage.ts';
+import { NPM_RUN, UsageError } from './usage.ts';
+import type { Finding, Invocation } from './usage.ts';
 
-export const SYSTEMS_USAGE =
-  'npm run --silent systems -- [NAME] [--runs N] [--from SEED] [--json] [--lang en|hi-Latn|hi] [--help]';
+export const systemsUsage = (invocation: Invocation): string =>
+  `${invocation('systems')} [NAME] [--runs N] [--from SEED] [--json] [--lang en|hi-Latn|hi] [--help]`;
 
 const RUNS = 20;
 const RUNS_MAX = 100_000;
@@ -23,12 +23,15 @@ interface Row extends Pick<Claim, 'id' | 'run' | 'unit' | 'range'>, Borne {
 }
 
 /** Exit code 1 if a claim does not hold. */
-export async function systems(argv: readonly string[]): Promise<string | Finding> {
+export async function systems(
+  argv: readonly string[],
+  invocation = NPM_RUN,
+): Promise<string | Finding> {
   const language = languageOf(argv);
   const words = CLI_WORDS[language];
   const { values, positionals } = parsed(argv, words);
   choice(words, '--lang', values.lang ?? language, Object.keys(CLI_WORDS));
-  if (values.help) return `${SYSTEMS_USAGE}\n`;
+  if (values.help) return `${systemsUsage(invocation)}\n`;
   if (positionals.length > 1)
     throw new UsageError(words.usage.oneScenario({ given: positionals.join(', ') }));
   const runs = whole(words, '--runs', values.runs ?? String(RUNS), 1, RUNS_MAX);

@@ -21,6 +21,12 @@ export interface Finding {
   readonly complaint: string | null;
 }
 
+/** What a user types to start a command, up to its options: usage texts begin with it. */
+export type Invocation = (command: string) => string;
+
+/** In the repository. */
+export const NPM_RUN: Invocation = (command) => `npm run --silent ${command} --`;
+
 /** The sentence of a problem, in the chosen language; the field is named as in the file. */
 export function problemLine({ problems }: CliWords, problem: Problem | LinkProblem): string {
   const { kind, parameters } = problem;

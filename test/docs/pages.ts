@@ -22,7 +22,7 @@ export const pageAt = (path: string): Page => PAGES.find((page) => page.path ===
 
 const FENCE = /^ *```(\w*)\n([^]*?)^ *```$/gm;
 
-/** The contents of the fenced blocks in one of these languages; '' is a block without one. */
+/** The contents of the fenced blocks in one of these languages. */
 export const blocksOf = (text: string, ...languages: string[]): string[] =>
   [...text.matchAll(FENCE)].filter((block) => languages.includes(block[1]!)).map((b) => b[2]!);
 
@@ -30,3 +30,22 @@ export const proseOf = (text: string): string => text.replaceAll(FENCE, '');
 
 export const codeSpansOf = (text: string): string[] =>
   Array.from(proseOf(text).matchAll(/`([^`]+)`/g), ([, code]) => code!.replaceAll(/\s+/g, ' '));
+
+export interface Shown {
+  readonly page: string;
+  readonly command: string;
+  /** 0, unless a comment says `exits with N`. */
+  readonly code: number;
+}
+
+/** Each command of a page's shell blocks, in order; `a && b` is two. */
+export function commandsOf({ path, text }: Page): Shown[] {
+  return blocksOf(text, 'sh', 'bash', 'shell', 'console')
+    .flatMap((block) => block.replaceAll(/\s*\\\n\s*/g, ' ').split('\n'))
+    .flatMap((line) => {
+      const [commands = '', comment = ''] = line.split(/(?:^|\s)# /);
+      const code = Number(/exits with (\d)/.exec(comment)?.[1] ?? 0);
+      return commands.split('&&').map((command) => ({ page: path, command: command.trim(), code }));
+    })
+    .filter(({ command }) => command !== '');
+}

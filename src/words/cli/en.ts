@@ -28,6 +28,27 @@ export const en = {
     nothingCalled: (p: { what: string }) =>
       `No scenario, file or link "${p.what}"; --list shows the built-in scenarios.`,
   },
+  /** What each command of the installed package is for. */
+  commands: {
+    serve: 'Serves the page on this computer, and prints its address.',
+    simulate: 'Runs a scenario, a saved run or a link.',
+    check: 'Checks recorded histories for consistency.',
+    swarm: 'Searches random systems and faults for broken promises.',
+    systems: 'Measures the claims of the built-in systems.',
+    schema: 'Prints the JSON Schema of scenario files.',
+  },
+  serve: {
+    at: (p: { address: string }) => `CAP Local is at ${p.address} (Ctrl+C stops it)`,
+    taken: (p: { port: string }) =>
+      `Port ${p.port} is in use. Choose another with --port, or any free one with --port 0.`,
+    forbidden: (p: { port: string }) =>
+      `You may not use port ${p.port} on this computer. Choose another with --port, from 1024 up.`,
+    cannotListen: (p: { host: string; reason: string }) =>
+      `Cannot serve at "${p.host}" (${p.reason}). --host takes an address of this computer.`,
+    noPage: (p: { folder: string }) => `The page is missing from ${p.folder}. Install it again.`,
+    notOpened: 'No browser could be opened. Open the address yourself.',
+    stray: (p: { given: string }) => `Unexpected "${p.given}"; --help shows how to call it.`,
+  },
   /** What is simulated, but hardly as it was meant. */
   warnings: {
     line: (p: { text: string }) => `Warning: ${p.text}`,

@@ -26,6 +26,26 @@ export const hiLatn: CliMessages = {
     nothingCalled: (p) =>
       `"${p.what}" naam ka na scenario hai, na file, na link; --list se built-in scenarios dekhiye.`,
   },
+  commands: {
+    serve: 'Page ko isi computer par chalata hai, aur uska address batata hai.',
+    simulate: 'Scenario, save kiya hua run ya link chalata hai.',
+    check: 'Record ki hui histories ki consistency check karta hai.',
+    swarm: 'Random systems aur faults mein toote hue vaade dhoondhta hai.',
+    systems: 'Built-in systems ke daave naap kar dekhta hai.',
+    schema: 'Scenario files ka JSON Schema print karta hai.',
+  },
+  serve: {
+    at: (p) => `CAP Local yahan chal raha hai: ${p.address} (rokne ke liye Ctrl+C)`,
+    taken: (p) =>
+      `Port ${p.port} khaali nahi hai. --port se doosra chuniye, ya --port 0 se koi bhi khaali port.`,
+    forbidden: (p) =>
+      `Is computer par aapko port ${p.port} ki permission nahi hai. --port se 1024 ya usse upar ka chuniye.`,
+    cannotListen: (p) =>
+      `"${p.host}" par page nahi chal paya (${p.reason}). --host mein isi computer ka address dijiye.`,
+    noPage: (p) => `${p.folder} mein page nahi mila. Dobara install kijiye.`,
+    notOpened: 'Browser nahi khul paya. Address khud khol lijiye.',
+    stray: (p) => `"${p.given}" samajh nahi aaya; chalane ka tareeka --help mein hai.`,
+  },
   warnings: {
     line: (p) => `Dhyan dijiye: ${p.text}`,
     more: (p) => `Aise aur fields: ${p.n}.`,

@@ -1,0 +1,72 @@
+/** The commands that both the repository and the installed package have, and how one is run. */
+import { CLI_WORDS } from '../words/cli/index.ts';
+import { check, checkUsage } from './check.ts';
+import { languageOf, simulateUsage } from './options.ts';
+import { scenarioJsonSchema } from './schema.ts';
+import { simulate } from './simulate.ts';
+import { swarm, swarmUsage } from './swarm.ts';
+import { systems, systemsUsage } from './systems.ts';
+import { UsageError } from './usage.ts';
+import type { Finding, Invocation } from './usage.ts';
+
+export interface Command {
+  readonly usage: (invocation: Invocation) => string;
+  /** Resolves to the text for stdout; rejects with a `UsageError` for bad input. */
+  readonly run: (argv: readonly string[], invocation: Invocation) => Promise<string | Finding>;
+}
+
+export const isHelp = (word: string): boolean => word === '--help' || word === '-h';
+
+const schemaUsage = (invocation: Invocation): string => `${invocation('schema')} [--help]`;
+
+export const COMMANDS = {
+  simulate: { usage: simulateUsage, run: simulate },
+  check: { usage: checkUsage, run: check },
+  swarm: { usage: swarmUsage, run: swarm },
+  systems: { usage: systemsUsage, run: systems },
+  schema: {
+    usage: schemaUsage,
+    run: (argv, invocation) =>
+      Promise.resolve(argv.some(isHelp) ? `${schemaUsage(invocation)}\n` : scenarioJsonSchema()),
+  },
+} satisfies Record<string, Command>;
+
+/** A reader that closes the pipe early (`| head`) is no error. */
+export function exitOnClosedPipe(): void {
+  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+    if (error.code !== 'EPIPE') throw error;
+    process.exit(0);
+  });
+}
+
+/**
+ * Runs the command that `argv` begins with; only its result goes to stdout. Resolves to the exit code: 0,
+ * 2 for bad input, or the command's own. Anything thrown is a bug of ours.
+ */
+export async function runCommand(
+  commands: Readonly<Record<string, Command>>,
+  [name = '', ...rest]: readonly string[],
+  invocation: Invocation,
+): Promise<number> {
+  try {
+    const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
+    if (command === undefined) {
+      const known = Object.keys(commands).join(', ');
+      throw new UsageError(CLI_WORDS[languageOf(rest)].usage.noCommand({ name, known }));
+    }
+    const result = await command.run(rest, invocation);
+    if (typeof result === 'string') {
+      process.stdout.write(result);
+      return 0;
+    }
+    process.stdout.write(result.text);
+    if (result.complaint !== null) process.stderr.write(`${result.complaint}\n`);
+    return result.code;
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    for (const line of [error.message, ...error.others]) {
+      process.stderr.write(`${line.replaceAll('\n', ' ')}\n`);
+    }
+    return 2;
+  }
+}

@@ -1,0 +1,80 @@
+/** Runs command lines as a user's shell would, in folders that a test has set up. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, readdirSync } from 'node:fs';
+import { createServer } from 'node:net';
+import type { AddressInfo, Server } from 'node:net';
+import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import { root } from './command.ts';
+import type { Finished } from './command.ts';
+
+type Environment = Readonly<Record<string, string>>;
+
+/** What npm, git hooks and the test runner have added; `NODE_ENV=test` would build a different page. */
+const INHERITED =
+  /^(npm_(command|lifecycle_|package_|config_local_prefix)|GIT_(DIR|INDEX|WORK)|VITEST|NODE_ENV$|PROVE$)/;
+
+function start(line: string, cwd: string, more: Environment) {
+  const own = Object.entries(process.env).filter(([name]) => !INHERITED.test(name));
+  const quiet = { npm_config_audit: 'false', npm_config_update_notifier: 'false' };
+  // `npx` must never fetch a package of this name from the registry.
+  const env = { ...Object.fromEntries(own), ...quiet, npm_config_yes: 'false', ...more };
+  // In a process group of its own, so that a server can be stopped together with the npm that started it.
+  const child = spawn(line, { cwd, env, shell: true, detached: true, stdio: 'pipe' });
+  child.stdin.end();
+  const output = { stdout: '', stderr: '' };
+  child.stdout.setEncoding('utf8').on('data', (text: string) => (output.stdout += text));
+  child.stderr.setEncoding('utf8').on('data', (text: string) => (output.stderr += text));
+  const finished = once(child, 'close').then(([code]): Finished => ({ code, ...output }));
+  return { child, output, finished };
+}
+
+export const shell = (line: string, cwd: string, more: Environment = {}): Promise<Finished> =>
+  start(line, cwd, more).finished;
+
+/** Resolves to stdout; rejects with all output unless the exit code is 0. */
+export async function must(line: string, cwd: string, more: Environment = {}): Promise<string> {
+  const { code, stdout, stderr } = await shell(line, cwd, more);
+  if (code !== 0) throw new Error(`${line}: exit ${code}\n${stdout}${stderr}`);
+  return stdout;
+}
+
+/** Starts a server, hands the address it prints to `visit`, and stops it. Resolves to its output. */
+export async function serving(
+  line: string,
+  cwd: string,
+  visit: (address: string) => Promise<unknown>,
+  more: Environment = {},
+): Promise<Finished> {
+  const { child, output, finished } = start(line, cwd, more);
+  const address = await new Promise<string>((resolve, reject) => {
+    child.stdout.on('data', () => {
+      const printed = /http:\/\/\S+:\d+\//.exec(stripVTControlCharacters(output.stdout));
+      if (printed) resolve(printed[0]);
+    });
+    finished.then(({ stderr }) => reject(new Error(`${line} ended: ${stderr}`)), reject);
+  });
+  try {
+    await visit(address);
+  } finally {
+    process.kill(-child.pid!);
+  }
+  return finished;
+}
+
+/** A server that occupies a port of the loopback interface. */
+export async function occupied(): Promise<{ server: Server; port: number }> {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  return { server, port: (server.address() as AddressInfo).port };
+}
+
+const GENERATED = /^(\.git|node_modules|dist.*|test-results|.*\.tgz)$/;
+
+/** What a fresh clone has, with changes that are not committed yet. */
+export function copySources(to: string): void {
+  for (const name of readdirSync(root)) {
+    if (!GENERATED.test(name)) cpSync(join(root, name), join(to, name), { recursive: true });
+  }
+}
