@@ -14,6 +14,7 @@
  *  18 members   service, count, hosts...
  *  19 switch    service, mode
  *  20 message   deed, class, from, to, relayed, client, operation, nth, duration
+ *  21 replace   client, key, amount
  *  22 act       client, key, which of the acts of the key's kind, its fields in their order...
  *
  * A share of `set` is counted in millionths. Of a message, hosts and client are counted from 1; 0 = none.
