@@ -191,10 +191,11 @@ export function told(story: Story, services: Services, kinds: Kinds = {}): Simul
   return started(scenario, seed, kinds);
 }
 
-/** A story in which something does not hold, if one is found among so many. */
-export const breaking = (holds: (story: Story) => boolean, numRuns: number): Story | null =>
-  fc.check(fc.property(stories, holds), { numRuns, endOnFailure: true }).counterexample?.[0] ??
-  null;
+/** A story in which something does not hold, as JSON, if one is found among so many. What throws is no finding. */
+export function breaking(holds: (story: Story) => boolean, numRuns: number): string | null {
+  const story = fc.sample(stories, numRuns).find((one) => !holds(one));
+  return story ? JSON.stringify(story) : null;
+}
 
 /** What each copy of a service that is up says of its one key. */
 export function balancesOf(run: Simulation, service: string): number[] {

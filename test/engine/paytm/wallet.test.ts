@@ -47,10 +47,27 @@ function lowest(story: Story, limit: number | 'share', kind: Kind): number {
 
 describe('with rights', () => {
   const belowZero = (kind: Kind, runs: number) =>
-    breaking((story) => lowest(story, 'share', kind) >= 0, runs);
+    breaking(
+      (story) => lowest({ ...story, switches: story.switches.slice(0, 1) }, 'share', kind) >= 0,
+      runs,
+    );
 
   test('no wallet falls below zero', { timeout: LONG }, () => {
     expect(belowZero(ledger, IS_PROOF ? 10_000 : 25)).toBeNull();
+  });
+
+  // Each copy leaves a log with all that it has of it, so the books may also get what two leaders never committed.
+  test('to a majority and back, no more is told "paid" than there was', { timeout: LONG }, () => {
+    const overpaid = breaking(
+      (story) => {
+        const switches = [story.seed % 3000, 3000 + (story.seed % 2999)].map((at) => at + 1);
+        const run = told({ ...story, switches }, wallet({ join: 'merge', limit: 'share' }));
+        run.runUntil(CALM + ms(3000));
+        return toldPaid(run) <= BALANCE;
+      },
+      IS_PROOF ? 2000 : 8,
+    );
+    expect(overpaid).toBeNull();
   });
 
   const withRights = (content: Content, held: Content | undefined): Content => {

@@ -58,7 +58,8 @@ const ELECTIONS = { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800), he
 /** Kabir's and Divya's, and what is in them. */
 export const WALLET = 'wallet';
 export const CARD = 'cards:family';
-export const IN_WALLET = 300;
+export const ACCOUNT = 'neft:family';
+const IN_WALLET = 300;
 const ON_CARD = 500;
 const IN_EACH_WALLET = 500;
 const IN_EACH_ACCOUNT = 20_000;
@@ -87,10 +88,7 @@ const FAMILY = [
 const PHONES: readonly ClientSettings[] = [
   ...FAMILY.map(([name, city]) => ({ ...person(name, 'wallet', city), key: WALLET })),
   ...FAMILY.map(([name, city]) => ({ ...person(`${name}-card`, 'cards', city), key: CARD })),
-  ...FAMILY.map(([name, city]) => ({
-    ...person(`${name}-neft`, 'neft', city),
-    key: `neft:${name}`,
-  })),
+  ...FAMILY.map(([name, city]) => ({ ...person(`${name}-neft`, 'neft', city), key: ACCOUNT })),
 ];
 
 function customer(number: number, way: Way, city: string, key: string): ClientSettings {
