@@ -6,6 +6,8 @@ import type { Call, Kind } from '../../../src/engine/data/record.ts';
 import { terminal } from '../../../src/engine/data/terminal/record.ts';
 import { ENGINE_REVISION } from '../../../src/engine/index.ts';
 import type { Scenario } from '../../../src/engine/index.ts';
+import { askAgain, refuse, want } from '../../../src/engine/protocol/raft/errands.ts';
+import type { Errands } from '../../../src/engine/protocol/raft/errands.ts';
 import { resolveScenario } from '../../../src/engine/scenario/settings.ts';
 import { billOf } from '../../../src/engine/scenario/bill.ts';
 import { A_OFF, balancesOf, cards, neft, script, stageOf, started, wallet } from './stories.ts';
@@ -131,6 +133,20 @@ describe('orders', () => {
   ])('found out: %s', (_, kinds) => {
     expect(paid(kinds)).not.toEqual(RIGHT);
   });
+});
+
+test('a call of which several attempts are refused at once is still asked again', () => {
+  const errands: Errands = new Map();
+  const asked: number[] = [];
+  const out = { call: (_: string, __: unknown, attempt: number) => asked.push(attempt) };
+  const kernel = { ...out, note: () => undefined } as unknown as Parameters<typeof askAgain>[2];
+  const held = orders.change(orders.initial(0), { kind: 'pay', amount: 5 }, { replica: 0, id: 1 })!;
+  const [call] = orders.calls!(held, 'neft:one');
+  want(errands, 'neft:one', [call!], 1, 0, kernel);
+  refuse(errands, errands.get(call!.id)!, 0);
+  refuse(errands, errands.get(call!.id)!, 0);
+  for (const seconds of [1, 4, 7]) askAgain(errands, seconds * 1_000_000, kernel);
+  expect(asked).toEqual([0, 1, 2, 3]);
 });
 
 describe('a scenario is refused, with the field at fault', () => {

@@ -78,8 +78,8 @@ export function askAgain(errands: Errands, now: Micros, out: Out<RaftTypes>): re
 /** Whoever was asked has done nothing, or cannot say. */
 export function refuse(errands: Errands, errand: Errand, now: Micros): void {
   const nextAt = Math.min(errand.nextAt, now + REFUSED);
-  // Asking again then takes none of the call's own pauses.
-  errands.set(errand.call.id, { ...errand, nextAt, pauses: errand.pauses - 1 });
+  // Asking again then takes none of the call's own pauses. Several attempts may be refused at once.
+  errands.set(errand.call.id, { ...errand, nextAt, pauses: Math.max(0, errand.pauses - 1) });
 }
 
 export function setTimer(errands: Errands, now: Micros, out: Out<RaftTypes>): void {
