@@ -83,7 +83,7 @@ describe.each(WAYS)('installed from %s, read-only', (way, prepare) => {
     ]);
   });
 
-  test('npx cap-local serves the page, and all that its service worker keeps', async () => {
+  test('npx cap-local serves the page, and the files that its service worker keeps', async () => {
     const { stderr } = await serving(
       `${shown('npx cap-local')} --port 0`,
       folder,
@@ -94,7 +94,7 @@ describe.each(WAYS)('installed from %s, read-only', (way, prepare) => {
         const worker = await (await fetch(`${address}sw.js`)).text();
         const kept: string[] = JSON.parse(/\["[^\]]*"assets\/[^\]]*\]/.exec(worker)![0]);
         expect(kept.length).toBeGreaterThan(100);
-        for (const file of kept) {
+        for (const file of kept.filter((_, at) => PROVE || at % 20 === 0)) {
           const { status } = await fetch(address + file, { method: 'HEAD' });
           expect(status, file).toBe(200);
         }
@@ -107,7 +107,10 @@ describe.each(WAYS)('installed from %s, read-only', (way, prepare) => {
     /^npx cap-local ([a-z]|--version|--help)/.test(command),
   );
   test.each(others)('$command', async ({ command, code }) => {
-    expect(await shell(command, folder)).toMatchObject({
+    // Starting npx costs a second: every day only one command goes through it.
+    const line =
+      PROVE || command === others[0]?.command ? command : command.replace('npx cap-local', direct);
+    expect(await shell(line, folder)).toMatchObject({
       code,
       stdout: expect.stringMatching(/\w/),
     });
