@@ -112,10 +112,58 @@ export const CITIES: Readonly<Record<string, CityDrawing>> = {
   },
 };
 
+/** How the stages with banks are drawn: six signs have to fit where others have three. */
+export interface BankDrawing {
+  /** From a city to its bank, in drawing units: far enough for a stroke to cut the line between them. */
+  readonly beside: Readonly<Record<string, Shapes<{ readonly dx: number; readonly dy: number }>>>;
+  readonly signs: Readonly<Record<string, Shapes<SignSpot>>>;
+  readonly pins: Readonly<Record<string, Shapes<{ readonly dx: number; readonly dy: number }>>>;
+  readonly bows: Readonly<Record<string, number>>;
+  readonly frame: NonNullable<MapAtlas['frame']>;
+  readonly low: NonNullable<MapAtlas['frame']>;
+}
+
+const box = (west: number, south: number, east: number, north: number): readonly LonLat[] => [
+  [west, south],
+  [west, north],
+  [east, south],
+  [east, north],
+];
+const spot = (side: SignSpot['side'], dx = 0, dy = 0): SignSpot => ({ side, dx, dy });
+
+export const BANKS: BankDrawing = {
+  beside: {
+    'bank-mumbai': { ...always({ dx: -2.4, dy: -3.8 }), low: { dx: -1.6, dy: -3.6 } },
+    'bank-delhi': always({ dx: 4, dy: 0.4 }),
+    'bank-bengaluru': { ...always({ dx: -4.4, dy: 1.6 }), low: { dx: -4.6, dy: 0.6 } },
+  },
+  signs: {
+    'bank-mumbai': always(spot('west', 0, -1.4)),
+    'bank-delhi': always(spot('east')),
+    'bank-bengaluru': { ...always(spot('west', 0, 1)), low: spot('west', 0, 0.4) },
+    'switch-mumbai': always(spot('west', 0, 1.2)),
+    'switch-hyderabad': always(spot('east', 0.6, -3)),
+    'switch-chennai': always(spot('east', 0, 0.6)),
+  },
+  pins: {
+    mumbai: always({ dx: 0.5, dy: 2.5 }),
+    delhi: always({ dx: -2.4, dy: -0.4 }),
+    bengaluru: always({ dx: 0.6, dy: 2.2 }),
+  },
+  bows: { 'bank-mumbai-line': 0, 'bank-delhi-line': 0, 'bank-bengaluru-line': 0, 'mumbai-delhi': -0.06, 'delhi-bengaluru': 0.1 },
+  frame: { wide: box(61.5, 7, 93.5, 33.5), phone: box(61, 7.6, 92, 32.5) },
+  low: { wide: box(61.5, 7, 93.5, 33.5), phone: box(59, 9.4, 94, 31) },
+};
+
 /** Sideways bend per length of the cables between cities. */
 export const BOWS: Readonly<Record<string, number>> = {
   'mumbai-delhi': -0.14,
   'mumbai-bengaluru': 0.03,
   'delhi-bengaluru': -0.16,
   'indore-mumbai': 0.1,
+  'mumbai-hyderabad': 0,
+  'delhi-hyderabad': -0.1,
+  'hyderabad-bengaluru': 0,
+  'hyderabad-chennai': -0.1,
+  'bengaluru-chennai': 0,
 };

@@ -56,8 +56,11 @@ function measure(share: Share): Promise<Measured[]> {
   });
 }
 
-function oneOf({ runs, claims }: Claimed, run: string, seed: number): Measured {
-  const simulation = createSimulation({ ...runs[run]!, seed, engineRevision: ENGINE_REVISION });
+function oneOf({ runs, claims, unmeasured }: Claimed, run: string, seed: number): Measured {
+  const simulation = createSimulation(
+    { ...runs[run]!, seed, engineRevision: ENGINE_REVISION },
+    { measured: !unmeasured },
+  );
   const { duration } = simulation.scenario;
   const values: Record<string, number> = {};
   const about = claims.filter((claim) => claim.run === run);
@@ -74,7 +77,7 @@ function oneOf({ runs, claims }: Claimed, run: string, seed: number): Measured {
 const share = workerData as Share | null;
 if (!isMainThread && share?.kind === 'cap-local-systems') {
   const system = MEASURED.find(({ scenario }) => scenario.name === share.system)!;
-  const names = Object.keys(system.runs);
+  const names = [...new Set(system.claims.map(({ run }) => run))];
   for (let index = share.first; index < names.length * share.runs; index += share.step) {
     const run = names[index % names.length]!;
     const seed = share.from + Math.floor(index / names.length);

@@ -17,6 +17,8 @@ const RUNS_MAX = 100_000;
 
 /** A claim as it is printed. */
 interface Row extends Pick<Claim, 'id' | 'run' | 'unit' | 'range'>, Borne {
+  /** Where the mean of 100 runs or more is claimed to lie, if more is claimed of it than the range. */
+  readonly meanRange?: Claim['mean'];
   readonly system: string;
   readonly runs: number;
   readonly says: string;
@@ -43,9 +45,19 @@ export async function systems(
     const { name } = system.scenario;
     if (asked.length > 0 && !asked.includes(name)) continue;
     for (const { claim, borne } of await claimsOf(system, from, runs)) {
-      const { id, run, unit, range } = claim;
+      const { id, run, unit, range, mean } = claim;
       const says = words.claims[name]?.[id] ?? id;
-      rows.push({ system: name, id, run, says, unit, range, runs, ...borne });
+      rows.push({
+        system: name,
+        id,
+        run,
+        says,
+        unit,
+        range,
+        ...(mean && { meanRange: mean }),
+        runs,
+        ...borne,
+      });
     }
   }
   return {
@@ -95,7 +107,10 @@ function told(rows: readonly Row[], { systems: says }: CliWords): string {
         runs: String(row.runs),
       });
       const range = least === most ? least! : says.range({ least: least!, most: most! });
-      return `${row.holds ? says.holds : says.fails}  ${row.system}: ${row.says}\n    ${says.claimed({ range })}; ${measured}\n`;
+      const [low, high] = row.meanRange?.map(print) ?? [];
+      const mean =
+        low && high ? `, ${says.onAverage({ range: says.range({ least: low, most: high }) })}` : '';
+      return `${row.holds ? says.holds : says.fails}  ${row.system}: ${row.says}\n    ${says.claimed({ range })}${mean}; ${measured}\n`;
     })
     .join('');
 }

@@ -24,7 +24,7 @@ export type { DynamoConfig } from './protocol/dynamo/types.ts';
 export type { DynamoWritten } from './protocol/dynamo/written.ts';
 export type { RaftConfig } from './protocol/raft/settings.ts';
 export type { RaftWritten } from './protocol/raft/written.ts';
-export type { RaftMessage, RaftNote, RaftTimer } from './protocol/raft/messages.ts';
+export type { CallNote, RaftMessage, RaftNote, RaftTimer } from './protocol/raft/messages.ts';
 export type { ReplyMessage } from './kernel/letters.ts';
 
 // A run as data: what it is made of, how a stranger's is read, what the built-in ones are.
@@ -82,6 +82,7 @@ export { modelCard, spanOf } from './scenario/model-card.ts';
 export type { ModelCard, ServiceModel, Span } from './scenario/model-card.ts';
 export { typicalOf } from './scenario/typical.ts';
 export type { Typical } from './scenario/typical.ts';
+export { blockOf } from './scenario/one-way.ts';
 export { sidesOf, strandedSites } from './scenario/sides.ts';
 export type { Side } from './scenario/sides.ts';
 export { dynamoConfig } from './protocol/dynamo/config.ts';
@@ -92,6 +93,8 @@ export { composeSimulation } from './scenario/compose.ts';
 export type { Watching } from './scenario/compose.ts';
 export { createSimulation } from './scenario/create.ts';
 export { overall, worstPlace } from './measure/availability.ts';
+export type { BankSeen, Followed, PaymentsSeen, Tally } from './scenario/payments-seen.ts';
+export type { Hop } from './measure/ways.ts';
 export { MARK } from './measure/measures.ts';
 export { lostIn, missingIn } from './scenario/missing.ts';
 export { breaches } from './measure/invariants.ts';
@@ -160,6 +163,7 @@ export type { Evidence } from './swarm/raft/evidence.ts';
 
 // Systems, and what each claims to show.
 export { MEASURED, SYSTEMS } from './systems/index.ts';
+export { BREAKER, CHECKS } from './systems/upi/scenario.ts';
 export { borneOut } from './systems/borne-out.ts';
 export type { Borne } from './systems/borne-out.ts';
 export type { Claim, Claimed, Deed, System, Try } from './systems/system.ts';

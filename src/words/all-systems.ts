@@ -7,6 +7,7 @@ import { says as mumbai } from './systems/mumbai.ts';
 import { says as mumbaiIslandCut } from './systems/mumbai-island-cut.ts';
 import { says as paytm } from './systems/paytm.ts';
 import { says as trains } from './systems/trains.ts';
+import { says as upi } from './systems/upi.ts';
 import { says as upiEvening } from './systems/upi-evening.ts';
 
 /** The numbers of its sentences are those that the system of that name tells. */
@@ -20,6 +21,7 @@ export const SYSTEM_WORDS: Readonly<Record<string, SystemWords>> = {
   'india-dc-cut': indiaDcCut,
   trains: told(trains),
   merging: told(merging),
-  'upi-evening': upiEvening,
+  upi: told(upi),
+  'upi-evening': told(upiEvening),
   paytm,
 };

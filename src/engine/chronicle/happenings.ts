@@ -8,7 +8,7 @@ import type { Death, Endpoint, Slot, TouchDeed } from '../kernel/ports.ts';
 import type { FoundViolation, LostWrite } from '../measure/measures.ts';
 import type { MessageClass, Micros, OperationId, ReplicaId, VersionId } from '../model.ts';
 import type { DynamoNote } from '../protocol/dynamo/notes.ts';
-import type { RaftNote } from '../protocol/raft/messages.ts';
+import type { CallNote, RaftNote } from '../protocol/raft/messages.ts';
 
 export type KernelFact =
   | { readonly kind: 'cut'; readonly fibre: number }
@@ -44,7 +44,7 @@ export type Report =
   | { readonly kind: 'write-lost'; readonly write: LostWrite }
   | { readonly kind: 'reunited' };
 
-export type Happening = RaftNote | DynamoNote | KernelFact | Report;
+export type Happening = RaftNote | CallNote | DynamoNote | KernelFact | Report;
 
 /** Every kind that is not a protocol's, for the test that each has its sentence. */
 export const OTHER_HAPPENINGS = [
@@ -122,6 +122,9 @@ const phase = (a: Phase, b: Phase): boolean => a.phase === b.phase;
 type Peer = { readonly peer: ReplicaId };
 const peer = (a: Peer, b: Peer): boolean => a.peer === b.peer;
 
+type Call = { readonly callee: string; readonly act: string };
+const call = (a: Call, b: Call): boolean => a.callee === b.callee && a.act === b.act;
+
 /** The same was asked, and the same came of it. */
 function alike(_a: unknown, _b: unknown, [was]: Named, [is]: Named): boolean {
   return was?.op.f === is?.op.f && was?.outcome === is?.outcome && was?.why === is?.why;
@@ -151,6 +154,9 @@ const TELLINGS: { readonly [K in Happening['kind']]: Telling<Extract<Happening, 
   gathering: {},
   refused: { joins: why, names: id },
   'duplicate-answered': { names: id },
+  called: { joins: (a, b) => call(a, b) && a.again === b.again, names: id },
+  'call-returned': { joins: (a, b) => call(a, b) && a.answer === b.answer, names: id },
+  breaker: { joins: () => false },
   coordinated: { joins: phase, names: operation },
   unavailable: { joins: phase, names: operation },
   acknowledged: { names: operation },

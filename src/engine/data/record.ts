@@ -114,7 +114,7 @@ export const stepId = (payment: OperationId, step: number): OperationId =>
 export const bankOf = (address: Key): string => address.slice(0, address.indexOf(':'));
 
 /** Yes, or why not. */
-export type Told = 'ok' | 'insufficient' | 'returned';
+export type Told = 'ok' | 'insufficient' | 'returned' | 'overload';
 
 /** What the act `returned` says of a call. */
 export type Returned = 'yes' | 'no' | 'silent';
@@ -161,6 +161,10 @@ export interface Kind {
    * change may come twice, late, or after what undoes it. Only a log keeps such kinds.
    */
   readonly told?: (content: Content, id: OperationId, change: Change) => Told | null;
+  /** What keeps a change that the content knows nothing of from happening later; null: it is known. */
+  readonly callOff?: (content: Content, id: OperationId) => Change | null;
+  /** What is kept in place of a change that the service has no time for; null: it is never declined. */
+  readonly decline?: (change: Change) => Change | null;
   /** Services without which a change cannot end; none if it is under way already. */
   readonly needs?: (
     content: Content,

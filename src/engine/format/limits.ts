@@ -37,6 +37,11 @@ export const LIMITS = {
   drift: 500_000,
   /** How many times as often people come in a rush. */
   rush: 1000,
+  /** Checks of one Pending payment, and micros between two. */
+  checks: 1000,
+  checkPauseMin: 100_000,
+  /** Changes a second that a service is limited to. */
+  rate: 100_000,
   /** Weight of a key in a workload, and Zipf exponent of a crowd's wallets. */
   weight: 1_000_000,
   skew: 4,

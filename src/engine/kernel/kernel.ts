@@ -3,6 +3,7 @@
  * the trace. Interventions come first at their microsecond, in list order, and take no seq. All that is
  * stateful is copied by `clone`.
  */
+import { wishOf } from '../model.ts';
 import type { ClientId, Micros, Request } from '../model.ts';
 import { Core, EVENT, kindOf, namedBy } from './core.ts';
 import { attemptCause, Draws } from './draws.ts';
@@ -206,7 +207,7 @@ export class Kernel implements ClientOut {
       to: slot,
       messageClass: 'request',
       kind: 'request',
-      serves: request.id,
+      serves: wishOf(request.id),
       carries: [],
       reason: { cause: attemptCause(request.id, attempt), depth: 0, index: 0 },
       index: 0,

@@ -94,6 +94,13 @@ export interface OriginalFields extends Partial<Pick<Levels, 'read' | 'write'>> 
   readonly own?: object;
 }
 
+/** What a leader waits for from another service. */
+export interface Awaited {
+  /** Calls without an answer, each with the time at which it is asked again. */
+  readonly calls: readonly { readonly call: OperationId; readonly nextAt: Micros }[];
+  readonly breaker: 'closed' | 'open' | 'half-open';
+}
+
 /** What it takes to run a service from its beginning to its end. */
 export interface RunningRecord {
   readonly name: string;
@@ -110,6 +117,8 @@ export interface RunningRecord {
    * be given. Undefined, and absent: answers say nothing of it.
    */
   readonly age?: (ground: Ground, state: object, steady: Micros) => Micros | null | undefined;
+  /** What this replica waits for from a service, its steady clock showing this; null: it is not the one who calls. */
+  readonly awaited?: (state: object, service: string, steady: Micros) => Awaited | null;
   /** Micros a second that a clock may gain or lose with all promises kept. Absent: no promise rests on clocks. */
   readonly driftBound?: (ground: Ground) => number;
 }

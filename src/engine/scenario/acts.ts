@@ -29,8 +29,10 @@ export function readAs(
 }
 
 /** Whom somebody can pay there: who can pay, too. */
-export const payeesOf = (service: ServiceSettings): readonly Key[] =>
-  Object.keys(service.initial).filter((key) => kindsOf(service)(key).calls !== undefined);
+export function payeesOf(service: ServiceSettings): readonly Key[] {
+  const kindOf = kindsOf(service);
+  return Object.keys(service.initial).filter((key) => kindOf(key).calls !== undefined);
+}
 
 /** Whether some of its keys keep each change by itself, as only a log can. */
 export const needsLog = (service: ServiceSettings): boolean =>

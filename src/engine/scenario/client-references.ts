@@ -1,5 +1,6 @@
 /** Clients and the crowd: their places, hosts and keys exist, and they ask no more than we simulate. */
 import { contradiction, ordered, unknown } from '../format/checks.ts';
+import { payeesNamed } from './payees.ts';
 import type { Refused } from '../format/checks.ts';
 import { checkLatency } from '../format/latency.ts';
 import { LIMITS } from '../format/limits.ts';
@@ -62,8 +63,8 @@ function checkClient(
   if (stranger >= 0) {
     return unknown('key', workload.keys[stranger]!, `${path}.workload.keys.${stranger}`);
   }
-  const known = payeesOf(service);
-  const payee = workload.payees?.findIndex((key) => !known.includes(key)) ?? -1;
+  const known = workload.payees ? payeesOf(service) : [];
+  const payee = workload.payees?.findIndex((key) => payeesNamed(known, key).length === 0) ?? -1;
   if (payee >= 0) {
     return unknown('key', workload.payees![payee]!, `${path}.workload.payees.${payee}`);
   }

@@ -34,6 +34,7 @@ import { replicasOn } from '../protocol/record.ts';
 import type { Ground, Inside, Powers, RunningRecord } from '../protocol/record.ts';
 import { Clients } from '../workload/clients.ts';
 import { faultsOf } from './faults.ts';
+import type { Flows } from './flows.ts';
 import { groundOf } from './ground.ts';
 import { changesSomething } from './judge.ts';
 import type { Look } from './look.ts';
@@ -142,6 +143,10 @@ class Composed implements Simulation {
     const { scenario, kernel, parts } = this;
     const faults = faultsOf(scenario, kernel, this.clients);
     return { ...faults, ...parts.messageFaults?.(scenario, kernel) };
+  }
+
+  get flows(): Flows | null {
+    return this.parts.flows?.of(this, this.kernel) ?? null;
   }
 
   runUntil(t: Micros): void {
@@ -368,6 +373,7 @@ export function composeSimulation(
   );
   const world = { ...stage.world, duration: watching.end ?? scenario.duration };
   const measured = watching.measured !== false;
+  const flowing = parts.flows?.flowing(scenario, stage.clients, watching.history);
   const kernel: Kernel = new Kernel({
     seed: run.seed,
     services: stage.services,
@@ -376,13 +382,14 @@ export function composeSimulation(
     ...(parts.streams && scenario.transport !== 'datagram' && { streams: parts.streams }),
     ...(parts.interception && { interception: parts.interception }),
     ...(parts.calls && { calls: parts.calls(stage) }),
-    clients: new Clients(stage.clients, watching.history),
+    clients: flowing?.clients ?? new Clients(stage.clients, watching.history),
     access: stage.access,
     observers: [
       ...(measured
         ? [new Measurer(world, parts.missed?.(world) ?? null, parts.knowledge?.(world) ?? null)]
         : []),
       ...(measured && watching.chronicle !== false ? [new Chronicle(world), new Moments()] : []),
+      ...(flowing?.observers ?? []),
       ...(watching.notes === true ? [new Notes()] : []),
       ...(watching.observers?.(() => kernel.replicas) ?? []),
     ],

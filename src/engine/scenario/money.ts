@@ -1,13 +1,44 @@
 /** Where the money is: what banks have posted for each payment, beside how far the service between them says it is. */
 import { KINDS } from '../data/index.ts';
 import { accountOf } from '../data/account/record.ts';
+import type { Posting } from '../data/account/record.ts';
 import { paymentsOf, stepId } from '../data/payments/record.ts';
 import type { Payment } from '../data/payments/record.ts';
+import { isOver } from '../data/payments/stages.ts';
+import type { Kind } from '../data/record.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
+import { wishOf } from '../model.ts';
+import type { Key, OperationId } from '../model.ts';
 import { kindsAmong } from './kinds.ts';
 import type { Simulation } from './simulation.ts';
+import type { ServiceSettings } from './types.ts';
+
+type Running = Pick<Simulation, 'scenario' | 'replicas'>;
 
 const kindsOf = kindsAmong(KINDS);
+const SWITCHES: readonly string[] = [KINDS.payments, KINDS.saga, KINDS['two-phase']].map(
+  ({ name }) => name,
+);
+
+function keysWhere(service: ServiceSettings, is: (kind: Kind) => boolean): readonly Key[] {
+  const kindOf = kindsOf(service);
+  return Object.keys(service.initial).filter((key) => is(kindOf(key)));
+}
+
+/** The keys of a service that are accounts, and those that are what somebody asked a switch to pay. */
+export const accountsAt = (service: ServiceSettings): readonly Key[] =>
+  keysWhere(service, ({ name }) => name === KINDS.account.name);
+export const payersAt = (service: ServiceSettings): readonly Key[] =>
+  keysWhere(service, ({ name }) => SWITCHES.includes(name));
+
+/** What banks have done for one payment. */
+export interface Posted {
+  /** From the payer's account: for good, or held until it is decided. */
+  readonly taken: boolean;
+  readonly given: boolean;
+  /** Banks that have said they are ready, and wait for the decision. */
+  readonly ready: readonly string[];
+}
 
 export interface Money {
   /** Rupees on all accounts, and what was there at the start. */
@@ -15,52 +46,88 @@ export interface Money {
   readonly atFirst: number;
   /** Taken, and not given yet. */
   readonly onTheWay: number;
-  /** Payments whose end is not known yet. */
-  readonly open: number;
-  readonly payments: readonly Payment[];
+  /** Beyond what there was at the start; below 0: gone. */
+  readonly made: number;
+  readonly posted: (payment: OperationId) => Posted;
+  /** Rupees by which an account has grown since the start. */
+  readonly change: (account: Key) => number | undefined;
 }
 
-/** The copy of each service that has applied most; null if all are down. */
-function ahead(replicas: readonly ReplicaView[], service: number): ReplicaView | null {
-  const applied = ({ protocol, state }: ReplicaView): number => protocol.facts(state!).lastApplied;
+const applied = ({ protocol, state }: ReplicaView): number => protocol.facts(state!).lastApplied;
+
+/** The copy of a service that has applied most; undefined if all are down. */
+function ahead(replicas: readonly ReplicaView[], service: number): ReplicaView | undefined {
   return replicas
     .filter((replica) => replica.service === service && replica.state)
-    .reduce<ReplicaView | null>(
+    .reduce<ReplicaView | undefined>(
       (best, one) => (best && applied(best) >= applied(one) ? best : one),
-      null,
+      undefined,
     );
 }
 
-/** Null: a service is down as a whole. What a copy that is down had applied alone is not seen. */
-export function moneyIn({
-  scenario,
-  replicas,
-}: Pick<Simulation, 'scenario' | 'replicas'>): Money | null {
-  const taken = new Set<number>();
-  const given = new Set<number>();
-  const payments: Payment[] = [];
+/** A leader that has applied most. Without one, a copy that is down may have applied more than any shows. */
+function bookkeeper(replicas: readonly ReplicaView[], service: number): ReplicaView | undefined {
+  const copy = ahead(replicas, service);
+  const most = copy ? Math.max(1, applied(copy)) : Infinity;
+  return replicas.find(
+    (one) =>
+      one.service === service &&
+      one.state &&
+      one.protocol.facts(one.state).role === 'leader' &&
+      applied(one) >= most,
+  );
+}
+
+/** By the books of the banks alone. Null: one of them has no leader, and its books cannot be read. */
+export function moneyIn({ scenario, replicas }: Running): Money | null {
+  const postings = new Map<OperationId, Posting & { readonly bank: string }>();
+  const changes = new Map<Key, number>();
   let [onAccounts, atFirst] = [0, 0];
-  for (const [index, service] of Object.values(scenario.services).entries()) {
-    const copy = ahead(replicas, index);
+  for (const [index, [bank, service]] of Object.entries(scenario.services).entries()) {
+    const accounts = accountsAt(service);
+    if (accounts.length === 0) continue;
+    const copy = bookkeeper(replicas, index);
     if (!copy) return null;
-    const kindOf = kindsOf(service);
-    for (const [key, written] of Object.entries(service.initial)) {
-      const content = copy.protocol.held(copy.state!, key);
-      if (kindOf(key).calls) payments.push(...paymentsOf(content));
-      else if (kindOf(key).told) {
-        atFirst += written;
-        const { balance, postings } = accountOf(content);
-        onAccounts += balance;
-        for (const { id, amount, fate } of postings) {
-          if (amount < 0 && (fate === 'done' || fate === 'held')) taken.add(id);
-          if (amount > 0 && fate === 'done') given.add(id);
-        }
-      }
+    for (const key of accounts) {
+      const account = accountOf(copy.protocol.held(copy.state!, key));
+      atFirst += service.initial[key]!;
+      onAccounts += account.balance;
+      changes.set(key, account.balance - service.initial[key]!);
+      for (const posting of account.postings) postings.set(posting.id, { ...posting, bank });
     }
   }
-  const onTheWay = payments
-    .filter(({ id }) => taken.has(stepId(id, 0)) && !given.has(stepId(id, 1)))
-    .reduce((sum, { amount }) => sum + amount, 0);
-  const open = payments.filter(({ stage }) => !['paid', 'returned', 'refused'].includes(stage));
-  return { onAccounts, atFirst, onTheWay, open: open.length, payments };
+  const posted = (payment: OperationId): Posted => {
+    const [take, give] = [0, 1].map((step) => postings.get(stepId(payment, step)));
+    return {
+      taken: take?.fate === 'done' || take?.fate === 'held',
+      given: give?.fate === 'done',
+      ready: [take, give].flatMap((one) => (one?.fate === 'held' ? [one.bank] : [])),
+    };
+  };
+  let onTheWay = 0;
+  for (const { id, amount } of postings.values()) {
+    if (amount >= 0) continue;
+    const { taken, given } = posted(wishOf(id));
+    if (taken && !given) onTheWay -= amount;
+  }
+  const made = onAccounts + onTheWay - atFirst;
+  return { onAccounts, atFirst, onTheWay, made, posted, change: (key) => changes.get(key) };
 }
+
+/** The payments that one copy of a switch has applied. */
+export const paymentsAt = (
+  { protocol, state }: ReplicaView,
+  payers: readonly Key[],
+): readonly Payment[] => payers.flatMap((key) => paymentsOf(protocol.held(state!, key)));
+
+/** As far as the copies of each switch that are up know. */
+export function paymentsIn({ scenario, replicas }: Running): readonly Payment[] {
+  return Object.values(scenario.services).flatMap((service, index) => {
+    const copy = ahead(replicas, index);
+    return copy ? paymentsAt(copy, payersAt(service)) : [];
+  });
+}
+
+/** Those whose end the switch does not know yet. */
+export const openIn = (run: Running): readonly Payment[] =>
+  paymentsIn(run).filter(({ stage }) => !isOver(stage));

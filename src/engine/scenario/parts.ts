@@ -8,6 +8,7 @@ import { PROTOCOLS } from '../protocol/index.ts';
 import { RULES } from '../protocol/modes.ts';
 import { refusedBy } from './acts.ts';
 import { callsOn } from './calls-on.ts';
+import { flowing, flowsOf } from './flows.ts';
 import { kindsAmong } from './kinds.ts';
 import { looksAt } from './look.ts';
 import { messageFaults } from './message-name.ts';
@@ -25,6 +26,7 @@ export const wholeParts: WholeParts = {
   streams: (core, port) => new Streams(core, port),
   interception: (port) => new Interception(port),
   calls: callsOn,
+  flows: { flowing, of: flowsOf },
   messageFaults,
   succession,
   partly: { measuresIn, looksAt },

@@ -15,6 +15,7 @@ import { RULES } from '../protocol/modes.ts';
 import { runningRaft } from '../protocol/raft/plain.ts';
 import type { ProtocolRecord, RunningRecord } from '../protocol/record.ts';
 import type { refusedBy } from './acts.ts';
+import type { flowing, flowsOf } from './flows.ts';
 import type { looksAt } from './look.ts';
 import type { measuresIn } from './missing.ts';
 import type { Rules } from './presets.ts';
@@ -43,6 +44,7 @@ export interface WholeParts extends PartsOf<ProtocolRecord> {
   readonly streams: StreamsFor;
   readonly interception: InterceptionFor;
   readonly calls: (stage: Pick<Stage, 'services' | 'hosts' | 'network'>) => CallsFor;
+  readonly flows: { readonly flowing: typeof flowing; readonly of: typeof flowsOf };
   readonly messageFaults: (scenario: Scenario, kernel: Kernel) => Pick<Faults, 'messages'>;
   readonly succession: Succession;
   /** For whoever looks at one of several things that a run keeps, or at a board. */
@@ -60,6 +62,7 @@ export interface PlainParts extends PartsOf<RunningRecord> {
   readonly streams: null;
   readonly interception: null;
   readonly calls: null;
+  readonly flows: null;
   readonly messageFaults: null;
   readonly partly: null;
 }
@@ -78,6 +81,7 @@ export const plainParts: PlainParts = {
   streams: null,
   interception: null,
   calls: null,
+  flows: null,
   messageFaults: null,
   partly: null,
 };

@@ -147,6 +147,7 @@ function checkCuts(scenario: Scenario, names: Names): Refused | null {
     if (cut.where && cut.where.length !== cut.fibres.length) {
       return contradiction(`${path}.where`, 'lengths', `${path}.fibres`);
     }
+    if (cut.oneWay && cut.groups.length === 0) return refused('missing', `${path}.groups.0`);
     for (const [side, group] of cut.groups.entries()) {
       const stray = checkIds(group.hosts, names.hosts, 'host', `${path}.groups.${side}.hosts`);
       if (stray) return stray;

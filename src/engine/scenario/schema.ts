@@ -124,6 +124,14 @@ const service = v.strictObject({
       }),
     ),
   ),
+  checks: v.exactOptional(
+    v.strictObject({
+      first: timer,
+      pause: micros(LIMITS.checkPauseMin, LIMITS.timer),
+      growth: integer(1, 10),
+      most: integer(1, LIMITS.checks),
+    }),
+  ),
   read: v.exactOptional(levelOrCount),
   write: v.exactOptional(levelOrCount),
   quorum: v.exactOptional(v.picklist(['strict', 'sloppy'])),
@@ -170,6 +178,7 @@ const namedCut = v.strictObject({
   id,
   fibres: list(id, LIMITS.fibres, 1),
   where: v.exactOptional(list(integer(0, 1000), LIMITS.fibres)),
+  oneWay: v.exactOptional(v.boolean()),
   groups: list(v.strictObject({ name: id, hosts: list(id, LIMITS.hosts, 1) }), LIMITS.hosts),
 });
 

@@ -12,6 +12,7 @@ import { asShipped, ownNumbers } from './as-shipped.ts';
 import type { OwnNumber } from './as-shipped.ts';
 import { assign, valueAt } from './assign.ts';
 import { expandCrowd } from './crowd.ts';
+import { expandPayees } from './payees.ts';
 import { builtIn } from './library/index.ts';
 import { putUnder, underMode } from './plain.ts';
 import { AS_SHIPPED, isAsShipped } from './presets.ts';
@@ -27,7 +28,7 @@ import type { Run, Scenario, Setting } from './types.ts';
 export function resolveScenario(run: Run): Parsed<Scenario> {
   const scenario = writtenScenario(run);
   if (!scenario.ok) return scenario;
-  const peopled = expandCrowd(scenario.value);
+  const peopled = expandPayees(expandCrowd(scenario.value));
   return checkRunReferences(run, peopled) ?? passed(peopled);
 }
 

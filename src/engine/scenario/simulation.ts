@@ -13,6 +13,7 @@ import type { Measures } from '../measure/measures.ts';
 import type { Part } from '../measure/part.ts';
 import type { Content, ClientId, Key, Micros, OperationId, ReplicaFacts, Value } from '../model.ts';
 import type { Inside, Powers } from '../protocol/record.ts';
+import type { Flows } from './flows.ts';
 import type { Look } from './look.ts';
 import type { Intervention, MessageName, Mode, Run, Scenario } from './types.ts';
 
@@ -154,4 +155,6 @@ export interface Simulation {
   readonly cuts: readonly number[];
   /** What else is wrong now, beyond cuts and crashes. */
   readonly faults: Faults;
+  /** Null: no service calls another. */
+  readonly flows: Flows | null;
 }

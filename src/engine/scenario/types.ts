@@ -94,11 +94,24 @@ export interface ServiceSettings extends ProtocolSettings {
   initial: Record<Key, number>;
   /** What keys hold that are no wallets, by their names or the beginning that several share. */
   keys?: Record<Key, KeySettings>;
+  /** How its people's phones ask what became of a payment that is Pending; absent = only their owners do. */
+  checks?: Checks;
   /** Overrides of the mode's preset: */
   read?: Level | number;
   write?: Level | number;
   quorum?: 'strict' | 'sloppy';
   readRepair?: 'off' | 'async' | 'blocking';
+}
+
+/** No check waits for the reply to the one before. */
+export interface Checks {
+  /** From Pending to the first check, and from that to the second. */
+  first: Micros;
+  pause: Micros;
+  /** Each further pause is so many times the one before. */
+  growth: number;
+  /** Checks for one payment. */
+  most: number;
 }
 
 export interface KeySettings {
@@ -177,7 +190,7 @@ export interface Workload {
   removeShare?: number;
   /** What a change does with the amount; default `pay`. */
   change?: 'pay' | 'add';
-  /** Changes pay one of them through a service between banks; each is an address, as the keys are. */
+  /** Changes pay one of them through a service between banks; each is an address, or the beginning of several. */
   payees?: Key[];
   /** From start to end everybody comes so many times as often. */
   rush?: { start: Micros; end: Micros; times: number };
@@ -221,6 +234,8 @@ export interface NamedCut {
   fibres: string[];
   /** By fibre: where along it (per mille from end a) the cut is drawn; default 500. */
   where?: number[];
+  /** Its cables stay whole: what the hosts of its first group send dies at all other hosts. */
+  oneWay?: boolean;
   groups: { name: string; hosts: string[] }[];
 }
 

@@ -290,7 +290,7 @@ export function drawRun(seed: number, profile: Profile): SwarmRun {
   scenario.timeline.unshift(...touches);
   const run = profile.merging ? merged(scenario, new Dice(seed, 7)) : scenario;
   return {
-    scenario: profile.paying ? paying(run, REPAIRED_AT) : run,
+    scenario: profile.paying ? paying(run, REPAIRED_AT, new Dice(seed, 9)) : run,
     settings: [],
     seed,
     interventions: [],

@@ -23,6 +23,8 @@ export interface Claim {
    * 97 of 100 runs.
    */
   readonly range: readonly [least: number, most: number];
+  /** Of what seldom happens: where the mean lies, too, once there are 100 runs. */
+  readonly mean?: readonly [least: number, most: number];
 }
 
 /** A hand's act: whoever does it knows the moment. */
@@ -39,7 +41,11 @@ export type Deed =
   | { readonly kind: 'repair' }
   /** The same hands played again: under another rule, or with the data treated in another way. */
   | { readonly kind: 'rule'; readonly mode: Mode }
-  | { readonly kind: 'strategy'; readonly name: string };
+  | { readonly kind: 'strategy'; readonly name: string }
+  /** Model seconds in a second, until the try is over. */
+  | { readonly kind: 'speed'; readonly factor: number }
+  /** Nothing: the run does something by itself then. */
+  | { readonly kind: 'watch' };
 
 interface Step {
   readonly after: Micros;
@@ -68,6 +74,8 @@ export interface Claimed {
   /** Those that claims are about. */
   readonly runs: Readonly<Record<string, Variant>>;
   readonly claims: readonly Claim[];
+  /** No claim asks for `measures()`: its runs are made without them, and sooner. */
+  readonly unmeasured?: true;
 }
 
 /** One that the page shows. */

@@ -1,5 +1,5 @@
 /** What the screen asks of a scenario itself: its service, its levels, who is cut off from whom. */
-export { strandedSites } from '../../engine/index.ts';
+export { blockOf, strandedSites } from '../../engine/index.ts';
 export {
   canDecide,
   groupsOf,

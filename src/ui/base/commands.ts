@@ -3,6 +3,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { App } from '../../store/state/app.ts';
 import { PANELS } from '../../store/state/panels.ts';
 import type { Panel } from '../../store/state/state.ts';
+import { blockOf } from '../../store/run/groups.ts';
 import { MODES, ruleNow } from '../../store/run/main-service.ts';
 import { MIDDLE, WHOLE, isWhole, panned, zoomed } from '../../view/view.ts';
 import type { View } from '../../view/view.ts';
@@ -51,8 +52,10 @@ const closer = looks((view) => zoomed(view, MIDDLE, ZOOM), false);
 const cuts =
   (index: number): Act =>
   ({ app: { store, actions } }) => {
-    const cut = store.getState().scenario.cuts[index];
-    if (cut) actions.cut(cut.fibres, cut.where);
+    const { scenario } = store.getState();
+    const cut = scenario.cuts[index];
+    if (cut?.oneWay) actions.hand(blockOf(scenario, cut));
+    else if (cut) actions.cut(cut.fibres, cut.where);
     return cut !== undefined;
   };
 
@@ -149,5 +152,5 @@ export function obey({ key, shiftKey, repeat }: KeyboardEvent, here: Here): bool
   const name = key.toLowerCase();
   const known = (shiftKey && ACTS.get(`shift+${name}`)) || ACTS.get(name);
   if (!known || (repeat && !known.repeats)) return false;
-  return known.act(here) !== false;
+  return (here.screen.getState().keys[name] ?? known.act)(here) !== false;
 }

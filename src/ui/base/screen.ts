@@ -38,6 +38,8 @@ export interface Screen {
   readonly showing: { readonly id: string; readonly turn: number; readonly over: boolean } | null;
   /** A storm in the hand, not yet let go: how long it will last, in micros. */
   readonly storm: number | null;
+  /** Single keys that do something else with the system on screen. */
+  readonly keys: Readonly<Record<string, () => void>>;
 }
 
 /** The two phones that have a card: those chosen, else the first ones. */
@@ -64,5 +66,6 @@ export function createScreen(): StoreApi<Screen> {
     look: null,
     showing: null,
     storm: null,
+    keys: {},
   }));
 }

@@ -15,6 +15,7 @@ import {
 import type { LonLat, MapAtlas } from '../../atlas/mumbai.ts';
 import type { ClientSettings, Scenario } from '../../engine/index.ts';
 import { besideOf, nodesOf } from '../told/drawn-stage.ts';
+import { hasDrawnBanks, withBanks } from './bank-atlas.ts';
 import { citySigns } from './city-signs.ts';
 import { BOW, signOn } from './scenario-atlas.ts';
 import type { SignedAtlas } from './use-atlas.ts';
@@ -75,7 +76,7 @@ export function countryAtlasOf(scenario: Scenario): SignedAtlas {
       phones.map((client) => [client.id, personOf(client, siteAt, alone, shape)]),
     ),
   });
-  return {
+  const atlas: SignedAtlas = {
     id: scenario.name,
     projection: 'conic',
     frame: FRAME,
@@ -94,6 +95,7 @@ export function countryAtlasOf(scenario: Scenario): SignedAtlas {
     lakes: [],
     borders: STATES,
   };
+  return hasDrawnBanks(scenario) ? withBanks(atlas, scenario) : atlas;
 }
 
 /** To the east in the eastern half, to the west in the western, unless drawn. */

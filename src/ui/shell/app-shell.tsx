@@ -14,6 +14,7 @@ import { Corner, Top } from '../page/top/top.tsx';
 import { Trouble } from '../page/trouble/trouble.tsx';
 import { Verdict } from '../page/verdict/verdict.tsx';
 import { useAbout } from '../base/about.ts';
+import type { LoadOwn } from '../base/about.ts';
 import { Shell, useActions, useApp, useShell, useWords } from '../base/context.ts';
 import type { ShellContext } from '../base/context.ts';
 import { useLate } from '../base/late.ts';
@@ -26,10 +27,12 @@ import type { Beat, State } from '../../store/state/state.ts';
 import './shell.css';
 import './on-its-side.css';
 
+const loadOwn: LoadOwn = async (...what) => (await import('../page/own.ts')).loadOwn(...what);
+
 /** `map` is handed in, so that the first frame can put a still one in its place. */
 export function AppShell(props: { readonly shell: ShellContext; readonly map: ReactNode }) {
   const { map } = props;
-  const shell = useAbout(props.shell);
+  const shell = useAbout(props.shell, loadOwn);
   return (
     <Shell value={shell}>
       <StripedPlace />
@@ -109,7 +112,7 @@ function hasCome({ beat, facts }: State): { readonly rule: boolean; readonly ver
 
 function Stage({ map }: { readonly map: ReactNode }) {
   const words = useWords();
-  const { still, wordless } = useShell();
+  const { still, wordless, own } = useShell();
   const beat = useApp((state) => state.beat);
   const rewinding = useApp((state) => state.rewinding);
   // A modeless panel covers the column but not the page: nothing under it may take the focus.
@@ -145,11 +148,11 @@ function Stage({ map }: { readonly map: ReactNode }) {
             <Top />
             <Caption />
             <div className={come.rule ? 'part-rule' : 'part-rule later'}>
-              <Rule folded={beat === null} />
+              {own ? <own.Rule /> : <Rule folded={beat === null} />}
             </div>
-            <Phones />
+            {own ? <own.Phones /> : <Phones />}
             <div className={come.verdict ? 'part-verdict' : 'part-verdict later'}>
-              <Verdict />
+              {own ? <own.Verdict /> : <Verdict />}
             </div>
           </section>
         </>

@@ -4,7 +4,7 @@ import type { Messages } from '../../words/en.ts';
 import { list } from '../../words/format.ts';
 import type { InsideMessages } from '../../words/load-inside.ts';
 import { fibreName, personName } from '../../words/names.ts';
-import { amountAsked } from './phone-text.ts';
+import { amountAsked, toldAs } from './phone-text.ts';
 import type { Places } from './places.ts';
 
 /** Everything sentences draw on. */
@@ -26,7 +26,7 @@ export function operationName(tongue: Tongue, record: OperationRecord): string {
   const amount = amountAsked(record);
   if (record.op.f === 'read') return whose.check({ name });
   if (record.op.f !== 'update') return whose.write({ name, amount });
-  return record.op.change.kind === 'pay'
+  return toldAs(record.op.change) === 'pay'
     ? whose.pay({ name, amount })
     : whose.add({ name, amount });
 }

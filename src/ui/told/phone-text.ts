@@ -13,12 +13,13 @@ export interface Ticket {
   readonly more: { readonly full: string; readonly short: string } | null;
 }
 
-/** Rupees that a change moves; an act has none. */
+/** Rupees that a change moves; an act only where it has an amount. */
 export const amountIn = (change: Change | Replacement): number =>
-  change.kind === 'act' ? 0 : change.amount;
+  change.kind === 'act' ? Number(change.fields['amount'] ?? 0) : change.amount;
 
 /** Sentences about money tell of other acts as of something added. */
-export const toldAs = ({ kind }: Change): 'pay' | 'add' => (kind === 'pay' ? 'pay' : 'add');
+export const toldAs = (change: Change): 'pay' | 'add' =>
+  change.kind === 'pay' || (change.kind === 'act' && amountIn(change) > 0) ? 'pay' : 'add';
 
 /** The same of what a hand asked for. */
 export const askedAs = (change: Change | Replacement): 'pay' | 'add' | 'set' =>

@@ -5,6 +5,7 @@
 import type { ChronicleLine, Mode, OperationId } from '../../engine/index.ts';
 import { amountAsked, ticketText, toldAs } from './phone-text.ts';
 import { caseOf, violationText } from './evidence.ts';
+import { callSentence } from './call-sentence.ts';
 import { dynamoSentence } from './dynamo-sentence.ts';
 import { Parts, nameOfClient } from './parts.ts';
 import type { Of, Tongue } from './parts.ts';
@@ -41,6 +42,10 @@ export function sentenceOf(tongue: Tongue, line: ChronicleLine): string {
     case 'refused':
     case 'duplicate-answered':
       return raftSentence(tongue, parts, happening);
+    case 'called':
+    case 'call-returned':
+    case 'breaker':
+      return callSentence(tongue, parts, happening);
     case 'coordinated':
     case 'unavailable':
     case 'acknowledged':

@@ -87,6 +87,7 @@ export const en = {
     holds: 'ok ',
     fails: 'NOT',
     range: (p: { least: string; most: string }) => `${p.least} to ${p.most}`,
+    onAverage: (p: { range: string }) => `on average ${p.range}`,
     claimed: (p: { range: string }) => `claimed ${p.range}`,
     measured: (p: { mean: string; least: string; most: string; within: string; runs: string }) =>
       `measured ${p.mean} (${p.least} to ${p.most}), ${p.within} of ${p.runs} runs within`,

@@ -81,6 +81,7 @@ export const hiLatn: CliMessages = {
     holds: 'ok  ',
     fails: 'NAHI',
     range: (p) => `${p.least} se ${p.most}`,
+    onAverage: (p) => `average ${p.range}`,
     claimed: (p) => `dava ${p.range}`,
     measured: (p) =>
       `naapa ${p.mean} (${p.least} se ${p.most}), ${p.runs} mein se ${p.within} baar range mein`,

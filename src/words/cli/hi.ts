@@ -73,6 +73,7 @@ export const hi: CliMessages = {
     holds: 'ठीक',
     fails: 'नहीं',
     range: (p) => `${p.least} से ${p.most}`,
+    onAverage: (p) => `औसत ${p.range}`,
     claimed: (p) => `दावा ${p.range}`,
     measured: (p) => `नापा ${p.mean} (${p.least} से ${p.most}), ${p.runs} में से ${p.within} बार रेंज में`,
   },

@@ -55,6 +55,9 @@ export const en = {
     'elects-and-commits': 'once all is repaired, everybody is answered in time',
     'no-rupee-made-or-gone': 'money is paid or returned, never made and never gone',
     'no-payment-left-open': 'once all is repaired, every payment comes to an end',
+    'paid-once-or-not-at-all':
+      'each payment is taken once and given once, or not at all, as its phone says',
+    'no-pending-left': 'once all is repaired and asked, no phone says Pending',
     'members-change': 'once all is repaired, those decide who were named last',
     'quorum-reads-are-fresh':
       'with R + W > N, and clocks that agree, nobody reads behind an acknowledged write',

@@ -52,6 +52,9 @@ export const hiLatn: MistakeMessages = {
     'no-rupee-made-or-gone':
       'paisa ya toh pahunchta hai ya laut aata hai, na banta hai na gayab hota hai',
     'no-payment-left-open': 'sab theek hone ke baad har payment ka faisla ho jaata hai',
+    'paid-once-or-not-at-all':
+      'har payment ek baar katta aur ek baar jama hota hai, ya bilkul nahi, jaisa phone batata hai',
+    'no-pending-left': 'sab theek hone aur poochne ke baad kisi phone par Pending nahi rehta',
     'members-change':
       'sab theek hone ke baad wahi copies tay karti hain jinko aakhir mein chuna gaya',
     'quorum-reads-are-fresh':

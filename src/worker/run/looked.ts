@@ -15,6 +15,8 @@ import type {
 /** What a key holds, as people speak of it. */
 export type KeptName = 'rupees' | Unit | 'count' | 'board' | 'list' | 'text';
 
+export type OwnName = 'payments';
+
 export interface LookedAt {
   readonly service: string;
   readonly key: Key;
@@ -24,6 +26,8 @@ export interface LookedAt {
   readonly isBoard: boolean;
   /** Versions that know nothing of each other become one: none of them has an author of its own. */
   readonly merges: boolean;
+  /** Which page of its own it has, in place of rule, phones and verdict. */
+  readonly own: OwnName | undefined;
 }
 
 /** What people do with it, where they do more than look. */
@@ -48,14 +52,20 @@ const BARE = {
   shares: 'count',
   text: 'text',
   account: 'rupees',
-  payments: 'list',
-  saga: 'list',
-  'two-phase': 'list',
+  payments: 'rupees',
+  saga: 'rupees',
+  'two-phase': 'rupees',
   ledger: 'rupees',
   terminal: 'rupees',
   orders: 'rupees',
   clearing: 'rupees',
 } as const;
+
+const OWN: Readonly<Record<string, OwnName>> = {
+  payments: 'payments',
+  saga: 'payments',
+  'two-phase': 'payments',
+};
 
 /** By `keys`, of which the longest beginning counts, as the engine reads them. */
 function groupOf({ keys }: Pick<ServiceSettings, 'keys'>, key: Key): KeySettings | undefined {
@@ -79,6 +89,7 @@ function sightOf(service: string, settings: ServiceSettings, key: Key): LookedAt
     kept: keptBy(settings, key),
     isBoard: kind === 'board',
     merges: join !== 'last-writer',
+    own: kind && OWN[kind],
   };
 }
 
@@ -103,7 +114,9 @@ const areAllWallets = ({ services }: Scenario): boolean =>
 
 /** All that can be looked at: of each service one key for each thing it keeps. */
 export const sights = (scenario: Scenario): readonly LookedAt[] =>
-  areAllWallets(scenario) ? [lookedAt(scenario)] : sightsOf(scenario);
+  areAllWallets(scenario) || lookedAt(scenario).own === 'payments'
+    ? [lookedAt(scenario)]
+    : sightsOf(scenario);
 
 const sightsOf = ({ services }: Scenario): readonly LookedAt[] =>
   Object.entries(services).flatMap(([service, settings]) => {

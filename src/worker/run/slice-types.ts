@@ -13,6 +13,7 @@ import type {
   Mode,
   OperationId,
   OperationRecord,
+  PaymentsSeen,
   Run,
   SessionStatus,
   Verdict,
@@ -124,6 +125,8 @@ export interface Slice {
   readonly phones: readonly Phone[];
   /** Faults in force beyond cuts and crashes. */
   readonly faults: Faults;
+  /** Where a switch between banks is looked at. */
+  readonly payments?: PaymentsSeen | null | undefined;
   readonly leader: string | null;
   readonly meters: Meters;
   /** "2 of 5" while a replica asks round in vain (from a protocol note), else null. */

@@ -211,6 +211,7 @@ export function takeSlice(
       const key = keyOf(scenario, looked, client);
       return key === null ? [] : [phoneOf(simulation, client, index, { ...looked, key })];
     }),
+    ...(looked.own === 'payments' && { payments: simulation.flows?.payments() }),
     leader: leaderOf(simulation, looked),
     meters: { ...measures, queues: simulation.queues },
     gathering: gatheringOf(simulation),

@@ -7,10 +7,10 @@ import type { Change, Content, Json, OperationId } from '../../model.ts';
 import { fieldsOf } from '../record.ts';
 import type { At, Kind, Told } from '../record.ts';
 
-/** held: taken from the balance, and whether for good the bank may not decide alone. */
-type Fate = 'done' | 'held' | 'refused' | 'undone';
+/** held: taken from the balance, and whether for good the bank may not decide alone. busy: it had no time. */
+type Fate = 'done' | 'held' | 'refused' | 'undone' | 'busy';
 
-interface Posting {
+export interface Posting {
   readonly id: OperationId;
   /** Rupees that it adds to the balance; below 0: takes. */
   readonly amount: number;
@@ -52,6 +52,8 @@ const ACTS: Readonly<Record<string, { readonly sign: 1 | -1; readonly fate: 'don
   'hold-to-give': { sign: 1, fate: 'held' },
 };
 
+const DECLINE = { kind: 'act', name: 'decline', fields: {} } as const;
+
 function change(seen: Content, asked: Change, { id = 0 }: At): Content | null {
   const account = accountOf(seen);
   if (asked.kind !== 'act') return null;
@@ -66,6 +68,10 @@ function change(seen: Content, asked: Change, { id = 0 }: At): Content | null {
       post(account, { id: Number(of), amount, fate: isSettled ? 'done' : 'undone' }),
     );
   }
+  if (asked.name === DECLINE.name)
+    return postingOf(account, id)
+      ? seen
+      : contentOf(post(account, { id, amount: 0, fate: 'busy' }));
   const act = ACTS[asked.name];
   if (!act || postingOf(account, id)) return act ? seen : null;
   const amount = act.sign * Number(asked.fields['amount']);
@@ -77,6 +83,7 @@ function told(content: Content, id: OperationId, asked: Change): Told {
   const settles = fieldsOf(asked, 'settle') ?? fieldsOf(asked, 'undo');
   const fate = postingOf(accountOf(content), settles ? Number(settles['of']) : id)?.fate;
   if (fieldsOf(asked, 'undo')) return 'ok';
+  if (fate === 'busy') return 'overload';
   return fate === 'done' || (fate === 'held' && !settles) ? 'ok' : 'insufficient';
 }
 
@@ -105,5 +112,7 @@ export const account: Kind = {
   initial: (written) => contentOf({ balance: written, postings: [] }),
   change,
   told,
+  // What settles or undoes a posting has been promised.
+  decline: (asked) => (asked.kind === 'act' && ACTS[asked.name] ? DECLINE : null),
   mistakes: { 'forgets-ids': forgets, 'forgets-undos': forgetsUndos },
 };

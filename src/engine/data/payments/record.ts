@@ -3,9 +3,9 @@
  * A key is the customer's address, and that of their account: the service that keeps it, a colon, their name.
  */
 import { STEPS, ordinalOf } from '../../model.ts';
-import type { Change, Content, Json, Key, OperationId } from '../../model.ts';
+import type { Change, Content, Fields, Json, Key, OperationId } from '../../model.ts';
 import { bankOf, fieldsOf, stepId } from '../record.ts';
-import type { Call, Kind, Returned, Told } from '../record.ts';
+import type { Call, Kind, Told } from '../record.ts';
 import { HASTY, LATER_PAUSES, ONCE, PATIENCE, SAGA, TWO_PHASE, UPI } from './stages.ts';
 import type { Rule, Stage, Stages, Step } from './stages.ts';
 
@@ -47,10 +47,11 @@ function callOf(payment: Payment, payer: Key, { silent }: Rule, { step, at, act,
 }
 
 /** What a bank said leads on, unless the payment is past that. */
-function told(payment: Payment, rule: Rule, step: number, answer: Returned): Payment {
+function told(payment: Payment, rule: Rule, step: number, { answer, why }: Fields): Payment {
   const goTo = (stage: Stage | undefined): Payment =>
     stage ? { ...payment, stage, done: [], ...(answer === 'silent' && { late: true }) } : payment;
-  if (answer === 'no') return goTo(rule.no);
+  if (answer === 'no')
+    return goTo(why === 'overload' && rule.no === 'refused' ? 'dropped' : rule.no);
   if (answer === 'silent') return goTo(rule.silent);
   const done = [...payment.done, step];
   return rule.asks.every((ask) => done.includes(ask.step)) ? goTo(rule.yes) : { ...payment, done };
@@ -59,9 +60,9 @@ function told(payment: Payment, rule: Rule, step: number, answer: Returned): Pay
 function returned(
   payments: readonly Payment[],
   stages: Stages,
-  id: OperationId,
-  answer: Returned,
+  answer: Fields,
 ): readonly Payment[] {
+  const id = Number(answer['of']);
   const place = payments.findIndex((payment) =>
     stages[payment.stage]?.asks.some(({ step }) => stepId(payment.id, step) === id),
   );
@@ -72,6 +73,15 @@ function returned(
   return payments.with(place, told(payment, stages[payment.stage]!, step, answer));
 }
 
+const knows = (content: Content, id: OperationId): boolean =>
+  paymentsOf(content).some((payment) => payment.id === id);
+
+/** A payment that has not come yet is remembered, and is not begun when it comes. */
+const calledOff = (seen: Content, id: OperationId): Content =>
+  knows(seen, id)
+    ? seen
+    : contentOf([...paymentsOf(seen), { id, to: '', amount: 0, stage: 'dropped', done: [] }]);
+
 /** What its payer is told. */
 const OVER: Partial<Readonly<Record<Stage, Told>>> = {
   paid: 'ok',
@@ -79,6 +89,7 @@ const OVER: Partial<Readonly<Record<Stage, Told>>> = {
   freeing: 'returned',
   returned: 'returned',
   refused: 'insufficient',
+  dropped: 'returned',
 };
 
 /** `stages`: how a payment goes on; the first of them begins. */
@@ -87,13 +98,12 @@ function paymentsBy(name: string, stages: Stages, hasty: Partial<Kind> = {}): Ki
   const changed = (seen: Content, asked: Change, id: OperationId): Content | null => {
     const payments = paymentsOf(seen);
     const answer = fieldsOf(asked, 'returned');
-    if (answer) {
-      const of = Number(answer['of']);
-      return contentOf(returned(payments, stages, of, answer['answer'] as Returned));
-    }
+    if (answer) return contentOf(returned(payments, stages, answer));
+    const off = fieldsOf(asked, 'call-off');
+    if (off) return calledOff(seen, Number(off['of']));
     const wish = fieldsOf(asked, 'pay-to');
     if (!wish) return null;
-    if (payments.some((payment) => payment.id === id)) return seen;
+    if (knows(seen, id)) return seen;
     if (payments.length >= MOST) return null;
     const [to, amount] = [String(wish['to']), Number(wish['amount'])];
     return contentOf([...payments, { id, to, amount, stage: first, done: [] }]);
@@ -112,14 +122,15 @@ function paymentsBy(name: string, stages: Stages, hasty: Partial<Kind> = {}): Ki
     initial: () => contentOf([]),
     change: (seen, asked, { id = 0 }) => changed(seen, asked, id),
     told: (content, id, asked) => {
-      if (fieldsOf(asked, 'returned')) return 'ok';
+      if (!fieldsOf(asked, 'pay-to')) return 'ok';
       const payment = paymentsOf(content).find((one) => one.id === id);
       return (payment && OVER[payment.stage]) ?? null;
     },
+    callOff: (content, id) =>
+      knows(content, id) ? null : { kind: 'act', name: 'call-off', fields: { of: id } },
     needs: (content, payer, asked, id) => {
       const wish = fieldsOf(asked, 'pay-to');
-      const isNew = paymentsOf(content).every((payment) => payment.id !== id);
-      return wish && isNew ? [bankOf(payer), bankOf(String(wish['to']))] : [];
+      return wish && !knows(content, id) ? [bankOf(payer), bankOf(String(wish['to']))] : [];
     },
     calls: (content, payer) =>
       paymentsOf(content).flatMap((payment) => {

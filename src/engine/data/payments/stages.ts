@@ -16,7 +16,11 @@ export type Stage =
   | 'freeing' // one was not: both forget about it
   | 'paid'
   | 'returned'
-  | 'refused';
+  | 'refused' // the payer has too little
+  | 'dropped'; // nothing was taken: the payer's bank had no time, or the phone called it off first
+
+export const isOver = (stage: Stage): boolean =>
+  stage === 'paid' || stage === 'returned' || stage === 'refused' || stage === 'dropped';
 
 /** `of`: the step that is undone, or settled. */
 export interface Step {

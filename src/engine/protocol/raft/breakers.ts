@@ -4,6 +4,7 @@
  * done. half-open: one wish is let in; its answer closes the breaker, silence opens it again.
  */
 import type { Micros } from '../../model.ts';
+import type { Awaited } from '../record.ts';
 
 export interface BreakerSettings {
   /** Silences in a row that open it. */
@@ -16,6 +17,8 @@ interface Breaker {
   readonly silences: number;
   /** When the next one is let in; null = it is closed. */
   readonly triesAt: Micros | null;
+  /** One was let in, and no silence has been noticed since. */
+  readonly trying?: true;
 }
 /** By service; absent: it has always answered. Never changed, only replaced. */
 export type Breakers = ReadonlyMap<string, Breaker>;
@@ -23,6 +26,12 @@ export type Breakers = ReadonlyMap<string, Breaker>;
 export const NO_BREAKERS: Breakers = new Map();
 
 const isOpen = ({ triesAt }: Breaker, now: Micros): boolean => triesAt !== null && now < triesAt;
+
+export function stateOf(breakers: Breakers, service: string, now: Micros): Awaited['breaker'] {
+  const breaker = breakers.get(service);
+  if (!breaker || breaker.triesAt === null) return 'closed';
+  return isOpen(breaker, now) && !breaker.trying ? 'open' : 'half-open';
+}
 
 /** Whether a wish that needs these services is let in, and what the breakers are then. */
 export function admitted(
@@ -38,7 +47,9 @@ export function admitted(
   if (known.some(([, breaker]) => isOpen(breaker, now))) return null;
   if (known.length === 0) return breakers;
   // Until this one is answered, nobody else.
-  const tried = known.map(([service, one]) => [service, { ...one, triesAt: now + pause }] as const);
+  const tried = known.map(
+    ([service, one]) => [service, { ...one, triesAt: now + pause, trying: true }] as const,
+  );
   return new Map([...breakers, ...tried]);
 }
 

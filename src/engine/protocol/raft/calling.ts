@@ -5,17 +5,20 @@
  * were time alone to change what is asked, two leaders could ask for two things. Whoever wished for something
  * is answered once the state says what came of it.
  */
-import type { KindOf } from '../../data/record.ts';
-import type { Input, Micros, OperationId, Out, Protocol, ReplicaId, Request } from '../../model.ts';
+import type { KindOf, Returned } from '../../data/record.ts';
+import type { Input, Micros, OperationId, Out, Protocol, Request, Why } from '../../model.ts';
+import type { Awaited } from '../record.ts';
 import type { Remembering } from '../state-machine/remembering.ts';
-import { NO_BREAKERS, admitted, heard, silent } from './breakers.ts';
+import { NO_BREAKERS, admitted, heard, silent, stateOf } from './breakers.ts';
 import type { Breakers } from './breakers.ts';
-import { askAgain, refuse, setTimer, told, want } from './errands.ts';
-import type { Errands } from './errands.ts';
+import { askAgain, named, refuse, setTimer, told, want } from './errands.ts';
+import type { Errand, Errands } from './errands.ts';
 import { termAt } from './log.ts';
+import { FULL, within } from './rates.ts';
+import type { Buckets } from './rates.ts';
 import type { RaftConfig } from './settings.ts';
 import type { RaftState, RaftTypes } from './state.ts';
-import { answerFrom, keeping } from './waiting.ts';
+import { answerFrom, askedIn, keeping } from './waiting.ts';
 import type { Waiting } from './waiting.ts';
 
 interface CallingState extends RaftState {
@@ -23,6 +26,7 @@ interface CallingState extends RaftState {
   readonly waiting: Map<OperationId, Waiting>;
   readonly errands: Errands;
   breakers: Breakers;
+  buckets: Buckets;
   /** The term in which it has looked at every key; 0 = it does not lead. */
   calledIn: number;
 }
@@ -30,16 +34,6 @@ interface CallingState extends RaftState {
 /** A leader that has committed something of its own term knows all that was committed before. */
 const leads = ({ role, log, commitIndex, term }: RaftState): boolean =>
   role.kind === 'leader' && termAt(log, commitIndex) === term;
-
-/** What a client asks here, or through another copy. */
-function askedIn(
-  input: Input<RaftTypes>,
-  self: ReplicaId,
-): { readonly request: Request; readonly origin: ReplicaId } | null {
-  if (input.kind === 'invoke') return { request: input.request, origin: self };
-  if (input.kind !== 'deliver' || input.message.kind !== 'forward') return null;
-  return { request: input.message.request, origin: input.from };
-}
 
 function leaveOffice(state: CallingState, out: Out<RaftTypes>): void {
   if (state.calledIn === 0) return;
@@ -50,28 +44,62 @@ function leaveOffice(state: CallingState, out: Out<RaftTypes>): void {
   out.cancelTimer('call');
 }
 
-export function createCallingRaft(raft: Protocol<RaftTypes>, kindOf: KindOf): Protocol<RaftTypes> {
-  /** Whether a wish is refused at the door, since it needs a service that does not answer. */
+/** `now`: by the replica's steady clock. Null: it calls nobody, or does not lead. */
+export function awaitedBy(replica: object, service: string, now: Micros): Awaited | null {
+  const state = replica as CallingState;
+  if (!state.calledIn) return null;
+  const calls = [...state.errands.values()]
+    .filter(({ call }) => call.service === service)
+    .map(({ call, nextAt }) => ({ call: call.id, nextAt }));
+  return { calls, breaker: stateOf(state.breakers, service, now) };
+}
+
+/** Notes where the breaker of one of these services has closed, opened, or lets one wish in. */
+function setBreakers(
+  state: CallingState,
+  breakers: Breakers,
+  services: readonly string[],
+  out: Out<RaftTypes>,
+): void {
+  for (const callee of new Set(services)) {
+    // At time 0 no pause is over: half-open is then a trial that is under way.
+    const [was, is] = [stateOf(state.breakers, callee, 0), stateOf(breakers, callee, 0)];
+    if (was !== is) out.note({ kind: 'breaker', callee, state: is });
+  }
+  state.breakers = breakers;
+}
+
+/** `limits`: wishes a second that are let in, by a service that they need. */
+export function createCallingRaft(
+  raft: Protocol<RaftTypes>,
+  kindOf: KindOf,
+  limits?: Readonly<Record<string, number>>,
+): Protocol<RaftTypes> {
+  /** Whether a wish is refused at the door, since it needs a service that is silent or has had its share. */
   const refuses = (
     state: CallingState,
     input: Input<RaftTypes>,
     { breaker }: RaftConfig,
     out: Out<RaftTypes>,
   ): boolean => {
-    const asked = breaker && state.role.kind === 'leader' ? askedIn(input, state.self) : null;
-    if (!breaker || !asked) return false;
+    const asked = (breaker ?? limits) && state.role.kind === 'leader' && askedIn(input, state.self);
+    if (!asked) return false;
     const { request, origin } = asked;
     const { op, id } = request;
     const needs =
       op.f === 'update'
         ? (kindOf(op.key).needs?.(raft.held(state, op.key), op.key, op.change, id) ?? [])
         : [];
-    const breakers = admitted(state.breakers, needs, breaker, input.steady ?? input.now);
-    if (breakers) {
-      state.breakers = breakers;
+    const now = input.steady ?? input.now;
+    const breakers = breaker ? admitted(state.breakers, needs, breaker, now) : state.breakers;
+    const buckets = limits ? within(state.buckets, needs, limits, now) : state.buckets;
+    if (breakers && buckets) {
+      setBreakers(state, breakers, needs, out);
+      state.buckets = buckets;
       return false;
     }
-    const reply = { outcome: 'failed', why: 'breaker-open', answeredBy: [] } as const;
+    const why = breakers ? 'overload' : 'breaker-open';
+    const reply = { outcome: 'failed', why, answeredBy: [] } as const;
     if (origin === state.self) out.respond(id, reply);
     else out.send(origin, { kind: 'forward-reply', id, reply });
     return true;
@@ -81,7 +109,7 @@ export function createCallingRaft(raft: Protocol<RaftTypes>, kindOf: KindOf): Pr
   const tend = (state: CallingState, now: Micros, out: Out<RaftTypes>, forgets: boolean): void => {
     const machine = state.machine as Remembering;
     const { changed } = machine;
-    machine.changed = [];
+    if (changed.length > 0) machine.changed = [];
     if (!leads(state)) return leaveOffice(state, out);
     const isNew = state.calledIn !== state.term && !forgets;
     state.calledIn = state.term;
@@ -101,6 +129,7 @@ export function createCallingRaft(raft: Protocol<RaftTypes>, kindOf: KindOf): Pr
       waiting: new Map(),
       errands: new Map(),
       breakers: NO_BREAKERS,
+      buckets: FULL,
       calledIn: 0,
     }),
     clone: (state): CallingState => ({
@@ -115,12 +144,24 @@ export function createCallingRaft(raft: Protocol<RaftTypes>, kindOf: KindOf): Pr
       const kept = keeping(state.waiting, state.self, out);
       const propose = (request: Request): void =>
         raft.step(state, { kind: 'invoke', now: shown, steady, request }, config, kept);
+      const hear = (errand: Errand, answer: Returned, why?: Why): void => {
+        const { service } = errand.call;
+        const { breaker } = config;
+        out.note({ kind: 'call-returned', ...named(errand.call), answer });
+        if (breaker) {
+          const breakers =
+            answer === 'silent'
+              ? silent(state.breakers, service, breaker, steady)
+              : heard(state.breakers, service);
+          setBreakers(state, breakers, [service], out);
+        }
+        propose(told(errand, answer, why));
+      };
       if (input.kind === 'returned') {
-        const { outcome } = input.reply;
+        const { outcome, why } = input.reply;
         const errand = errands.get(input.id);
         if (errand && (outcome === 'ok' || outcome === 'declined')) {
-          state.breakers = heard(state.breakers, errand.call.service);
-          propose(told(errand, outcome === 'ok' ? 'yes' : 'no'));
+          hear(errand, outcome === 'ok' ? 'yes' : 'no', why);
         } else if (errand) {
           refuse(errands, errand, steady);
           setTimer(errands, steady, out);
@@ -128,12 +169,7 @@ export function createCallingRaft(raft: Protocol<RaftTypes>, kindOf: KindOf): Pr
       } else if (input.kind === 'timeout' && input.timer === 'call') {
         const unanswered = askAgain(errands, steady, out);
         setTimer(errands, steady, out);
-        for (const errand of unanswered) {
-          const { service } = errand.call;
-          const { breaker } = config;
-          if (breaker) state.breakers = silent(state.breakers, service, breaker, steady);
-          propose(told(errand, 'silent'));
-        }
+        for (const errand of unanswered) hear(errand, 'silent');
       } else if (!refuses(state, input, config, out)) raft.step(state, input, config, kept);
       tend(state, steady, out, config.bug === 'successor-asks-nobody');
     },

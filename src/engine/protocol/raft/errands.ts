@@ -1,7 +1,7 @@
 /** What a leader asks other services for on behalf of its keys: whom, how often, and when again. */
 import type { Call, Returned } from '../../data/record.ts';
-import { CALLERS, clientOf, operationId, ordinalOf } from '../../model.ts';
-import type { Key, Micros, OperationId, Out, Request } from '../../model.ts';
+import { CALLERS, clientOf, operationId, ordinalOf, wishOf } from '../../model.ts';
+import type { Key, Micros, OperationId, Out, Request, Why } from '../../model.ts';
 import type { RaftTypes } from './state.ts';
 
 export interface Errand {
@@ -33,10 +33,19 @@ const isSilent = ({ call, since, silent }: Errand, now: Micros): boolean =>
 const dueAt = ({ call, since, nextAt, silent }: Errand): Micros =>
   call.patience === undefined || silent ? nextAt : Math.min(nextAt, since + call.patience);
 
+/** What notes say of a call. */
+export const named = ({ id, service, change }: Call) => ({
+  id: wishOf(id),
+  call: id,
+  callee: service,
+  act: change.kind === 'act' ? change.name : change.kind,
+});
+
 function ask(errands: Errands, errand: Errand, now: Micros, out: Out<RaftTypes>): void {
   const { call, attempts, pauses, era } = errand;
   const { id, service, key, change } = call;
   out.call(service, { id, client: clientOf(id), op: { f: 'update', key, change } }, attempts, era);
+  out.note({ kind: 'called', ...named(call), again: attempts > (call.elsewhere ? 1 : 0) });
   const nextAt = now + pauseOf(call, pauses);
   errands.set(id, { ...errand, attempts: attempts + 1, pauses: pauses + 1, nextAt });
 }
@@ -50,8 +59,9 @@ export function want(
   now: Micros,
   out: Out<RaftTypes>,
 ): void {
-  const before = new Map(errands);
-  for (const [id, errand] of before) if (errand.by === by) errands.delete(id);
+  const before = new Map<OperationId, Errand>();
+  for (const errand of errands.values()) if (errand.by === by) before.set(errand.call.id, errand);
+  for (const id of before.keys()) errands.delete(id);
   for (const call of calls) {
     const known = before.get(call.id);
     if (!known) {
@@ -83,16 +93,17 @@ export function refuse(errands: Errands, errand: Errand, now: Micros): void {
 }
 
 export function setTimer(errands: Errands, now: Micros, out: Out<RaftTypes>): void {
-  const next = Math.min(...[...errands.values()].map(dueAt));
+  let next = Infinity;
+  for (const errand of errands.values()) next = Math.min(next, dueAt(errand));
   const wait = Math.max(1, next - now);
   if (next < Infinity) out.setTimer('call', wait, wait);
   else out.cancelTimer('call');
 }
 
 /** The command that tells a key what came of a call. Its id is no wish's, and no call's. */
-export function told({ call, by }: Errand, answer: Returned): Request {
+export function told({ call, by }: Errand, answer: Returned, why?: Why): Request {
   const client = clientOf(call.id) + CALLERS * (1 + ANSWERS.indexOf(answer));
-  const fields = { of: call.id, answer };
+  const fields = { of: call.id, answer, ...(why === 'overload' && { why }) };
   const change = { kind: 'act', name: 'returned', fields } as const;
   const op = { f: 'update', key: by, change } as const;
   return { id: operationId(client, ordinalOf(call.id)), client, op };

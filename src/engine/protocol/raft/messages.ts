@@ -193,6 +193,30 @@ export type RaftNote =
   | { readonly kind: 'refused'; readonly id: OperationId; readonly why: Why }
   | { readonly kind: 'duplicate-answered'; readonly id: OperationId };
 
+/** `id`: the wish that a call serves; `callee`: the service that is asked. */
+interface AboutCall {
+  readonly id: OperationId;
+  readonly call: OperationId;
+  readonly callee: string;
+  readonly act: string;
+}
+
+/** What a leader says that calls other services. */
+export type CallNote =
+  | (AboutCall & { readonly kind: 'called'; readonly again: boolean })
+  | (AboutCall & { readonly kind: 'call-returned'; readonly answer: 'yes' | 'no' | 'silent' })
+  | {
+      readonly kind: 'breaker';
+      readonly callee: string;
+      readonly state: 'closed' | 'open' | 'half-open';
+    };
+
+export const CALL_NOTES = [
+  'called',
+  'call-returned',
+  'breaker',
+] as const satisfies readonly CallNote['kind'][];
+
 /** Every note, for the test that each has been seen in a golden trace. */
 export const RAFT_NOTES = [
   'became-pre-candidate',

@@ -6,7 +6,8 @@ import type { Built, Ground, ProtocolRecord } from '../record.ts';
 import { createRegisters, writerOf } from '../state-machine/register.ts';
 import { createRemembering } from '../state-machine/remembering.ts';
 import { createBatchingRaft } from './batching.ts';
-import { createCallingRaft } from './calling.ts';
+import { awaitedBy, createCallingRaft } from './calling.ts';
+import { createLimitedRaft } from './capacity.ts';
 import { raftExtension } from './extension.ts';
 import { leaves } from './handover.ts';
 import { createJoiningRaft, isJoining } from './joining.ts';
@@ -48,10 +49,12 @@ function build(ground: Ground): Built {
   const built = plain.build(ground);
   if (!kinds.some(({ told }) => told)) return built;
   const machine = createRemembering(registersUnder({ ...ground, kindOf }, 0), kindOf);
+  const { capacity, limits } = ground.settings as RaftWritten;
   const remembering = createRaft(machine, raftExtension);
+  const limited = capacity ? createLimitedRaft(remembering, kindOf, capacity) : remembering;
   const protocol = kinds.some(({ calls, batches }) => calls ?? batches)
-    ? createCallingRaft(remembering, kindOf)
-    : remembering;
+    ? createCallingRaft(limited, kindOf, limits)
+    : limited;
   if (!kinds.some(({ batches }) => batches)) return { ...built, protocol };
   return { ...built, protocol: createBatchingRaft(protocol, Object.keys(initial), kindOf) };
 }
@@ -59,6 +62,7 @@ function build(ground: Ground): Built {
 export const raft = {
   ...plain,
   build,
+  awaited: awaitedBy,
   agreesBy: 'log',
   modes: RAFT_MODES,
   settings: raftWritten,

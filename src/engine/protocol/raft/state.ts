@@ -14,6 +14,7 @@ import type { Log } from './log.ts';
 import type {
   Configuration,
   RaftMessage,
+  CallNote,
   RaftNote,
   RaftRecord,
   RaftTimer,
@@ -118,7 +119,7 @@ export interface RaftTypes {
   Record: RaftRecord;
   Timer: RaftTimer;
   Message: RaftMessage;
-  Note: RaftNote;
+  Note: RaftNote | CallNote;
 }
 
 /**

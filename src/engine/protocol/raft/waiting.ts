@@ -1,6 +1,16 @@
 /** Wishes that are in the log, and whose end nobody can tell yet: who has to hear of it. */
 import type { KindOf } from '../../data/record.ts';
-import type { Change, Key, OperationId, Out, ReplicaId, Reply, Value } from '../../model.ts';
+import type {
+  Change,
+  Input,
+  Key,
+  OperationId,
+  Out,
+  ReplicaId,
+  Reply,
+  Request,
+  Value,
+} from '../../model.ts';
 import { passing } from '../passing.ts';
 import { isPending, toldBy } from '../state-machine/remembering.ts';
 import type { RaftTypes } from './state.ts';
@@ -10,6 +20,16 @@ export interface Waiting {
   readonly change: Change;
   /** The copy that it was asked of. */
   readonly origin: ReplicaId;
+}
+
+/** What a client asks here, or through another copy. */
+export function askedIn(
+  input: Input<RaftTypes>,
+  self: ReplicaId,
+): { readonly request: Request; readonly origin: ReplicaId } | null {
+  if (input.kind === 'invoke') return { request: input.request, origin: self };
+  if (input.kind !== 'deliver' || input.message.kind !== 'forward') return null;
+  return { request: input.message.request, origin: input.from };
 }
 
 /** Raft's effects, but for answers that say nothing yet. */

@@ -51,6 +51,10 @@ export interface RaftWritten {
    * what needs it is refused meanwhile. Absent = everybody is asked, however silent.
    */
   breaker?: { after: number; pause: Micros };
+  /** Of the same: how many wishes a second it lets in that need another service, by the name of that. */
+  limits?: Record<string, number>;
+  /** Of a bank: postings a second that it carries out; it declines the rest. Absent = any number. */
+  capacity?: number;
   /** Broken on purpose: a well-known mistake, by its name. */
   bug?: RaftBug | LedgerBug;
 }
@@ -89,6 +93,8 @@ export const raftWritten = v.strictObject({
   members: v.exactOptional(list(id, LIMITS.hosts, 1)),
   membership: v.exactOptional(v.picklist(['joint', 'single-server'])),
   breaker: v.exactOptional(v.strictObject({ after: integer(1, 1000), pause: timer })),
+  limits: v.exactOptional(v.record(id, integer(1, LIMITS.rate))),
+  capacity: v.exactOptional(integer(1, LIMITS.rate)),
   bug: v.exactOptional(v.picklist([...RAFT_BUGS, ...LEDGER_BUGS])),
 });
 

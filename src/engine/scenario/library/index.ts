@@ -1,6 +1,7 @@
 /** The built-in scenarios. Links name them by position: append only, never reorder or remove. */
 import { merging } from '../../systems/merging/scenario.ts';
 import { trains } from '../../systems/trains/scenario.ts';
+import { upi, upiEvening } from '../../systems/upi/scenario.ts';
 import type { Scenario } from '../types.ts';
 import { indiaDcCut } from './india-dc-cut.ts';
 import { india } from './india.ts';
@@ -17,6 +18,8 @@ export const BUILT_IN: readonly Scenario[] = [
   indiaDcCut,
   atHand(trains),
   atHand(merging),
+  upi,
+  upiEvening,
 ];
 
 /** The built-in scenario of that name, or undefined. Shared: clone before changing it. */

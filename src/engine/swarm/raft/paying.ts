@@ -1,19 +1,23 @@
 /** A random run whose people pay each other: a service between two banks in place of one that keeps wallets. */
 import type { Micros } from '../../model.ts';
 import type { ClientSettings, Scenario, ServiceSettings } from '../../scenario/types.ts';
+import type { Dice } from '../dice.ts';
 
 const BALANCE = 10_000;
 const BANKS = ['bank-red', 'bank-blue'] as const;
+const FLOWS = ['payments', 'saga', 'two-phase'] as const;
 const SECOND = 1_000_000;
+/** Until the end, however long a phone hears nothing. */
+const CHECKS = { first: 8 * SECOND, pause: 5 * SECOND, growth: 1, most: 100 };
 /** Longer than the longest pause before a bank that was silent is asked again, and what follows then. */
 const TO_THE_END = 80 * SECOND;
 
 /** The same places, machines and trouble; on each machine there is one of every service. */
-export function paying(scenario: Scenario, repairedAt: Micros): Scenario {
+export function paying(scenario: Scenario, repairedAt: Micros, dice: Dice): Scenario {
   const main = scenario.services['main']!;
   const accounts = scenario.clients.map(({ id }, i) => `${BANKS[i % BANKS.length]!}:${id}`);
   const { mode, hosts, raft } = main;
-  const kept = (kind: 'payments' | 'account', service: string): ServiceSettings => ({
+  const kept = (kind: (typeof FLOWS)[number] | 'account', service: string): ServiceSettings => ({
     mode,
     hosts,
     ...(raft && { raft }),
@@ -40,7 +44,7 @@ export function paying(scenario: Scenario, repairedAt: Micros): Scenario {
     ...scenario,
     duration: repairedAt + TO_THE_END,
     services: {
-      main: kept('payments', 'bank-'),
+      main: { ...kept(dice.oneOf(FLOWS), 'bank-'), checks: CHECKS },
       ...Object.fromEntries(BANKS.map((bank) => [bank, kept('account', bank)])),
     },
     clients,

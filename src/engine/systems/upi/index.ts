@@ -1,53 +1,84 @@
 import { ms } from '../../scenario/common.ts';
-import type { Scenario, Setting } from '../../scenario/types.ts';
-import type { Claimed, Variant } from '../system.ts';
-import { CLAIMS } from './claims.ts';
-import { bankOf, upiEvening } from './scenario.ts';
+import { blockOf } from '../../scenario/one-way.ts';
+import type { Intervention, Scenario } from '../../scenario/types.ts';
+import type { System, Variant } from '../system.ts';
+import { CLAIMS, EVENING_CLAIMS, PAID_AT } from './claims.ts';
+import { ANSWERS_LOST, BANK_LINE, CUT, upi, upiEvening } from './scenario.ts';
+import { EVENING_TRIES, TRIES, pays, told } from './shown.ts';
 
-const under = (scenario: Scenario, settings: Setting[] = []): Variant => ({
+const under = (scenario: Scenario, strategy?: string): Variant => ({
   scenario,
-  settings,
+  settings: strategy === undefined ? [] : [{ path: 'strategy', value: strategy }],
   interventions: [],
 });
 
-const flow = (kind: string): Setting => ({ path: 'services.switch.keys.bank-.kind', value: kind });
+const paying = (scenario: Scenario, ...more: Intervention[]): Scenario => ({
+  ...scenario,
+  timeline: [{ ...pays('meera', 'divya'), at: PAID_AT }, ...more],
+});
 
-/** The bank of Bengaluru hears everybody, and nobody hears it. */
-function answersLost(): Scenario {
-  const [bank, others] = [true, false].map((own) =>
-    upiEvening.hosts.map(({ id }) => id).filter((id) => id.startsWith(bankOf('bengaluru')) === own),
-  );
-  const pairs = bank!.flatMap((from) => others!.map((to): [string, string] => [from, to]));
-  return {
-    ...upiEvening,
-    timeline: [
-      { kind: 'block', at: ms(70_000), pairs },
-      { kind: 'unblock', at: ms(100_000), pairs },
-    ],
-  };
-}
+const ALONE = 'switch-mumbai';
+const { switch: replicated } = upi.services;
 
-export const UPI: Claimed = {
-  scenario: upiEvening,
+/** The switch on one machine, with a journal. */
+const alone: Scenario = {
+  ...upi,
+  services: {
+    ...upi.services,
+    switch: { ...replicated!, hosts: [ALONE], raft: { ...replicated!.raft, checkQuorum: false } },
+  },
+  clients: upi.clients.map((client) => ({ ...client, host: ALONE })),
+};
+
+export const UPI: System = {
+  scenario: upi,
+  unmeasured: true,
   runs: {
-    whole: under({ ...upiEvening, timeline: [] }),
-    cut: under(upiEvening),
-    'two-phase': under(upiEvening, [flow('two-phase')]),
-    breaker: under({
-      ...upiEvening,
-      services: {
-        ...upiEvening.services,
-        switch: {
-          ...upiEvening.services['switch']!,
-          raft: { ...upiEvening.services['switch']!.raft, breaker: { after: 5, pause: ms(5000) } },
-        },
-      },
+    cut: under({
+      ...upi,
+      timeline: [{ kind: 'cut', at: PAID_AT - 1, fibres: BANK_LINE }, ...paying(upi).timeline],
     }),
-    'answers-lost': under(answersLost()),
-    hasty: under(answersLost(), [
-      flow('saga'),
-      { path: 'services.switch.raft.bug', value: 'gives-back-on-silence' },
-    ]),
+    'two-phase': under(paying(upi), 'two-phase'),
+    'two-phase-alone': under(paying(alone), 'two-phase'),
+    'alone-gone': under(paying(alone, { kind: 'crash', at: PAID_AT + ms(20), host: ALONE })),
   },
   claims: CLAIMS,
+  picture: 'cut',
+  tries: TRIES,
+  told,
+};
+
+const whole: Scenario = { ...upiEvening, timeline: [] };
+const { pairs } = blockOf(upi, ANSWERS_LOST);
+const answersLost: Scenario = {
+  ...upiEvening,
+  timeline: [
+    { kind: 'block', at: CUT.from, pairs },
+    { kind: 'unblock', at: CUT.to, pairs },
+  ],
+};
+
+export const UPI_EVENING: System = {
+  scenario: upiEvening,
+  unmeasured: true,
+  runs: {
+    whole: under(whole),
+    cut: under(upiEvening),
+    ...Object.fromEntries(
+      ['growing', 'storm', 'storm-breaker', 'breaker', 'two-phase'].map((name) => [
+        name,
+        under(upiEvening, name),
+      ]),
+    ),
+    'answers-lost': under(answersLost),
+    'answers-lost-saga': under(answersLost, 'saga'),
+    'answers-lost-two-phase': under(answersLost, 'two-phase'),
+    hasty: under(answersLost, 'hasty'),
+    'slow-bank': under(whole, 'slow-bank'),
+    'slow-bank-limit': under(whole, 'slow-bank-limit'),
+  },
+  claims: EVENING_CLAIMS,
+  picture: 'cut',
+  tries: EVENING_TRIES,
+  told,
 };

@@ -4,7 +4,15 @@
  * the five cities are modelled so that no detour beats a direct one.
  */
 import { cable, ms } from '../../scenario/common.ts';
-import type { ClientSettings, Scenario, Site, Workload } from '../../scenario/types.ts';
+import type {
+  Checks,
+  ClientSettings,
+  Host,
+  Scenario,
+  Setting,
+  Site,
+  Workload,
+} from '../../scenario/types.ts';
 
 const SECOND = ms(1000);
 
@@ -88,7 +96,7 @@ const crowdNames = BANKS.flatMap((city) =>
 const paysOthers = (name: string, city: BankCity): Workload => ({
   kind: 'open-loop',
   keys: [addressOf(name, city)],
-  payees: crowdNames.flatMap(([other, home]) => (home === city ? [] : [addressOf(other, home)])),
+  payees: BANKS.flatMap((home) => (home === city ? [] : [addressOf(`${home}-`, home)])),
   readShare: 0,
   payMin: 10,
   payMax: 500,
@@ -106,7 +114,55 @@ const accountsAt = (city: BankCity, customers: Customers, balance: number) =>
     customers.flatMap(([name, at]) => (at === city ? [[addressOf(name, at), balance]] : [])),
   );
 
-const stage = (name: string, duration: number, crowd: Customers): Scenario => ({
+/** How phones ask what became of a payment that is Pending. */
+export const CHECKS = {
+  // 90, 180 and 360 s after the tap (NPCI circular, April 2025).
+  rule: { first: 90 * SECOND - DEADLINE, pause: 90 * SECOND, growth: 2, most: 3 },
+  growing: { first: SECOND, pause: 2 * SECOND, growth: 2, most: 12 },
+  // As banks did on 12 April 2025 (NPCI's report of that outage).
+  storm: { first: ms(500), pause: ms(500), growth: 1, most: 1000 },
+} as const satisfies Record<string, Checks>;
+
+/** A bank that was silent five times running is tried every 5 s. */
+export const BREAKER = { after: 5, pause: 5 * SECOND } as const;
+
+const within = (path: string, values: Readonly<Record<string, number>>): Setting[] =>
+  Object.entries(values).map(([name, value]) => ({ path: `services.${path}.${name}`, value }));
+const flow = (kind: string): Setting => ({ path: 'services.switch.keys.bank-.kind', value: kind });
+const STORM = within('switch.checks', CHECKS.storm);
+const GUARDED = within('switch.raft.breaker', BREAKER);
+const SLOW = within('bank-bengaluru.raft', { capacity: 5 });
+
+const strategies: NonNullable<Scenario['strategies']> = {
+  saga: [flow('saga')],
+  'two-phase': [flow('two-phase')],
+  hasty: [flow('saga'), { path: 'services.switch.raft.bug', value: 'gives-back-on-silence' }],
+  growing: within('switch.checks', CHECKS.growing),
+  storm: STORM,
+  breaker: GUARDED,
+  'storm-breaker': [...STORM, ...GUARDED],
+  'slow-bank': SLOW,
+  'slow-bank-limit': [...SLOW, ...within('switch.raft.limits', { 'bank-bengaluru': 4 })],
+};
+
+export const BANK_LINE = ['bank-bengaluru-line'];
+const BANK = machinesOf('bank-bengaluru');
+const HOSTS: Host[] = [
+  ...SWITCH.map((site) => ({ id: `switch-${site}`, site })),
+  ...BANKS.flatMap((city) => machinesOf(bankOf(city)).map((id) => ({ id, site: bankOf(city) }))),
+];
+const MUMBAI = ['switch-mumbai', ...machinesOf('bank-mumbai')];
+const allBut = (some: readonly string[]): string[] =>
+  HOSTS.flatMap(({ id }) => (some.includes(id) ? [] : [id]));
+const SIDES = [
+  { name: 'bank-bengaluru', hosts: BANK },
+  { name: 'all-others', hosts: allBut(BANK) },
+];
+/** The bank of Bengaluru hears everybody, and nobody hears it. */
+export const ANSWERS_LOST = { id: 'answers-lost', fibres: BANK_LINE, oneWay: true, groups: SIDES };
+export const CUT = { from: 70 * SECOND, to: 100 * SECOND };
+
+const stage = (name: string, duration: number, crowd: Customers, checks: Checks): Scenario => ({
   version: 1,
   name,
   duration,
@@ -116,10 +172,7 @@ const stage = (name: string, duration: number, crowd: Customers): Scenario => ({
     ...CABLES.map(([a, b, time]) => cable(`${a}-${b}`, a, b, ms(time - 0.5), ms(time + 0.5))),
     ...BANKS.map((city) => cable(`${bankOf(city)}-line`, city, bankOf(city), ms(1), ms(1))),
   ],
-  hosts: [
-    ...SWITCH.map((site) => ({ id: `switch-${site}`, site })),
-    ...BANKS.flatMap((city) => machinesOf(bankOf(city)).map((id) => ({ id, site: bankOf(city) }))),
-  ],
+  hosts: HOSTS,
   services: {
     switch: {
       mode: 'cp',
@@ -130,6 +183,7 @@ const stage = (name: string, duration: number, crowd: Customers): Scenario => ({
       ),
       keys: { 'bank-': { kind: 'payments' } },
       raft: ELECTIONS,
+      checks,
     },
     ...Object.fromEntries(
       BANKS.map((city) => [
@@ -148,27 +202,28 @@ const stage = (name: string, duration: number, crowd: Customers): Scenario => ({
     ...crowd.map(([name, city]) => customer(name, city, paysOthers(name, city))),
   ],
   cuts: [
-    {
-      id: 'bank-line',
-      fibres: ['bank-bengaluru-line'],
-      groups: [{ name: 'bank', hosts: machinesOf('bank-bengaluru') }],
-    },
+    { id: 'bank-line', fibres: BANK_LINE, groups: SIDES },
+    ANSWERS_LOST,
     {
       id: 'mumbai-off',
       fibres: ['mumbai-delhi', 'mumbai-bengaluru', 'mumbai-hyderabad'],
-      groups: [{ name: 'mumbai', hosts: ['switch-mumbai', ...machinesOf('bank-mumbai')] }],
+      groups: [
+        { name: 'mumbai', hosts: MUMBAI },
+        { name: 'all-others', hosts: allBut(MUMBAI) },
+      ],
     },
   ],
   timeline: [],
+  strategies,
 });
 
-export const upi: Scenario = stage('upi', 120 * SECOND, []);
+export const upi: Scenario = stage('upi', 120 * SECOND, [], CHECKS.growing);
 
 /** The bank of Bengaluru is out of reach for half a minute, while people pay ten times as much as usual. */
 export const upiEvening: Scenario = {
-  ...stage('upi-evening', 300 * SECOND, crowdNames),
+  ...stage('upi-evening', 300 * SECOND, crowdNames, CHECKS.rule),
   timeline: [
-    { kind: 'cut', at: 70 * SECOND, fibres: ['bank-bengaluru-line'] },
-    { kind: 'heal', at: 100 * SECOND, fibres: ['bank-bengaluru-line'] },
+    { kind: 'cut', at: CUT.from, fibres: BANK_LINE },
+    { kind: 'heal', at: CUT.to, fibres: BANK_LINE },
   ],
 };

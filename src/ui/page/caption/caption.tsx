@@ -1,6 +1,6 @@
 /** The one sentence in large type. A live region with a fixed block, so that nothing below moves. */
 import { useShallow } from 'zustand/shallow';
-import { useApp, useScreen, useWords } from '../../base/context.ts';
+import { useApp, useScreen, useShell } from '../../base/context.ts';
 import { captionText, plain } from '../../told/caption-text.ts';
 import './caption.css';
 
@@ -11,10 +11,15 @@ const LONG = 60;
 const unbroken = (sentence: string): string => sentence.replaceAll(' ₹', '\u00a0₹');
 
 export function Caption() {
-  const words = useWords();
+  const { words, own } = useShell();
+  const cards = useScreen((state) => state.cards);
   const told = useScreen((state) => state.told);
   const text = useApp(
-    useShallow((state) => (told === null ? captionText(words, state) : plain(told))),
+    useShallow((state) => {
+      const isShown = state.replaying === null && !state.rewinding;
+      const said = told ?? (isShown ? own?.caption(state, cards) : null);
+      return said ? plain(said) : captionText(words, state);
+    }),
   );
   const opening = useApp((state) => state.beat !== null);
   // In free play the column is full: a long sentence is set smaller, not on a third line.

@@ -7,7 +7,7 @@ import { duration } from '../../../words/format.ts';
 import type { LaneMessages } from '../../../words/load-lanes.ts';
 import { ToolIcon, TrackIcon } from '../../base/icons/icons.tsx';
 import { answeredRows } from '../../told/counts.ts';
-import { useActions, useApp, useWords } from '../../base/context.ts';
+import { useActions, useApp, useShell, useWords } from '../../base/context.ts';
 import { shortRule } from './rule-name.tsx';
 import { toldOf } from './told.ts';
 import { Working } from './working.tsx';
@@ -19,11 +19,11 @@ interface Ending {
 }
 
 export function End({ says, named = false }: Ending) {
-  const words = useWords();
+  const { words, own } = useShell();
   const mode = useApp(ruleNow);
   const isOnItsWay = useApp(({ replaying }) => replaying === 'blank');
   if (isOnItsWay) return <Working name={named ? shortRule(words, mode) : undefined} />;
-  return <CameTo says={says} named={named} />;
+  return own ? <own.lanes.End named={named} /> : <CameTo says={says} named={named} />;
 }
 
 function CameTo({ says, named }: Required<Ending>) {

@@ -1,19 +1,20 @@
 /** The phones' buttons, once for all systems. */
-import { useApp, useScreen, useWords } from '../../base/context.ts';
+import { useApp, useScreen, useShell } from '../../base/context.ts';
 import { shownPhones } from '../../base/screen.ts';
 import { PhoneActs } from '../phones/phones.tsx';
 import { personInitial, personName } from '../../../words/names.ts';
 import type { LaneMessages } from '../../../words/load-lanes.ts';
 
 export function Hands({ says }: { readonly says: LaneMessages }) {
-  const words = useWords();
+  const { words, own } = useShell();
   const phones = useApp((state) => state.slice.phones);
   const screen = useScreen((state) => state);
   if (phones.length === 0) return null;
   return (
     <section className="lanes-hands" aria-label={says.hands}>
       <b>{says.hands}</b>
-      {shownPhones(screen, phones).map(({ client }, index) => {
+      {own && <own.lanes.Hands />}
+      {(own ? [] : shownPhones(screen, phones)).map(({ client }, index) => {
         const name = personName(words, client);
         const square = phones.findIndex((phone) => phone.client === client) % 2 === 1;
         return (

@@ -41,11 +41,13 @@ export function Head(props: {
 }) {
   const { says, differ, children } = props;
   const actions = useActions();
-  const { app } = useShell();
+  const { app, own } = useShell();
   const lanes = useApp((state) => state.lanes);
   const told = useScreen((state) => state.told);
   const first = useFirstName(says);
-  const price = usePrice(says, differ);
+  const dearer = usePrice(says, differ);
+  // The price is that of agreeing, which such systems all pay.
+  const price = own ? null : dearer;
   const add = () => {
     const { run, parked, scenario } = app.store.getState();
     const beside = app.lanes().map(({ store }) => store.getState());
@@ -61,7 +63,7 @@ export function Head(props: {
         {told === null ? (price ?? says.means(differ)) : `${first}: ${told}`}
       </p>
       {children}
-      {lanes.length + 1 < MOST && (
+      {lanes.length + 1 < MOST && !own && (
         <button type="button" className="button quiet only-wide" onClick={add}>
           {says.add}
         </button>

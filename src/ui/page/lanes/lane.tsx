@@ -11,7 +11,7 @@ import { askedHost } from '../../told/counts.ts';
 import { ticketText } from '../../told/phone-text.ts';
 import { useMoment } from '../../proof/use-moment.ts';
 import { Replaying } from '../../base/replaying.tsx';
-import { useActions, useApp, useScreen, useWords } from '../../base/context.ts';
+import { useActions, useApp, useScreen, useShell, useWords } from '../../base/context.ts';
 import { shownPhones } from '../../base/screen.ts';
 import { shownText } from '../../base/shown-text.ts';
 import { Trouble } from '../trouble/trouble.tsx';
@@ -30,6 +30,7 @@ interface Place {
 export function Lane(place: Place) {
   const { says, index, of } = place;
   const blank = useApp(({ replaying }) => replaying === 'blank');
+  const { own } = useShell();
   const shown = useMoment();
   const broke = useApp(({ trouble }) => index > 0 && trouble !== null);
   return (
@@ -49,7 +50,7 @@ export function Lane(place: Place) {
           {broke && <p className="lane-broke">{says.broke}</p>}
         </div>
       </div>
-      <Phones />
+      {own ? <own.lanes.Phones /> : <Phones />}
       <div className="only-wide">
         <End says={says} />
       </div>

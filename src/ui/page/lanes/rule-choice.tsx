@@ -2,12 +2,13 @@
 import type { Mode } from '../../../engine/index.ts';
 import { MODES, ruleNow } from '../../../store/run/main-service.ts';
 import type { LaneMessages } from '../../../words/load-lanes.ts';
-import { useActions, useApp, useWords } from '../../base/context.ts';
+import { useActions, useApp, useShell } from '../../base/context.ts';
 
 export function RuleChoice({ says, n }: { readonly says: LaneMessages; readonly n: number }) {
-  const words = useWords();
+  const { words, own } = useShell();
   const actions = useActions();
   const mode = useApp(ruleNow);
+  if (own) return <own.lanes.Choice label={says.rule({ n })} />;
   return (
     <select
       aria-label={says.rule({ n })}

@@ -23,10 +23,19 @@ export interface DotsInput {
   readonly operations: ReadonlyMap<number, OperationRecord>;
   readonly words: Messages;
   readonly factor: number;
+  /** A label in place of the usual one. */
+  readonly said?: (flight: FlightFrame) => string | undefined;
 }
 
 /** One label per fan-out: the first message of each operation and kind carries it. */
-export function dotsOf({ frame, scenario, operations, words, factor }: DotsInput): DotModel[] {
+export function dotsOf({
+  frame,
+  scenario,
+  operations,
+  words,
+  factor,
+  said,
+}: DotsInput): DotModel[] {
   const labelled = new Set<string>();
   const dots: DotModel[] = [];
   for (const flight of frame.flights) {
@@ -35,10 +44,11 @@ export function dotsOf({ frame, scenario, operations, words, factor }: DotsInput
     if (!at) continue;
     let label: string | null = null;
     if (flight.weight === 'hero' && !flight.died) {
-      const fan = `${flight.serves}/${flight.messageClass}`;
+      const own = said?.(flight);
+      const fan = `${flight.serves}/${own ?? flight.messageClass}`;
       if (!labelled.has(fan)) {
         labelled.add(fan);
-        label = labelOf(flight, operations.get(flight.serves), words);
+        label = own ?? labelOf(flight, operations.get(flight.serves), words);
       }
     }
     dots.push({

@@ -1,8 +1,9 @@
 /** What the painter polls once a frame: it reads the application without subscribing to it. */
 import type { OperationRecord } from '../../../engine/index.ts';
-import type { App } from '../../../store/state/app.ts';
+import type { App, FlightFrame } from '../../../store/state/app.ts';
 import type { Messages } from '../../../words/en.ts';
 import type { FrameSource } from '../../map/use-painter.ts';
+import type { OwnPage } from '../../base/own-page.ts';
 import { dotsOf } from './dots.ts';
 
 /** Only what hands did is labelled; a crowd's thousands are not looked up. */
@@ -12,7 +13,7 @@ function byHand(operations: readonly OperationRecord[]): ReadonlyMap<number, Ope
   return hands;
 }
 
-export function createFrameSource(app: App, words: Messages): FrameSource {
+export function createFrameSource(app: App, words: Messages, own?: OwnPage): FrameSource {
   let epoch = 0;
   let last = 0;
   let known = app.store.getState().slice.operations;
@@ -28,6 +29,8 @@ export function createFrameSource(app: App, words: Messages): FrameSource {
       known = slice.operations;
       operations = byHand(known);
     }
-    return { dots: dotsOf({ frame, scenario, operations, words, factor: speed.factor }), epoch };
+    const said = (flight: FlightFrame) => own?.label(flight, { scenario, slice });
+    const { factor } = speed;
+    return { dots: dotsOf({ frame, scenario, operations, words, factor, said }), epoch };
   };
 }

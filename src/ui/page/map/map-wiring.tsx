@@ -29,7 +29,7 @@ const WIDE_STAGE = { width: 704, height: 659 };
 
 /** `of`: whose map it is, where there are several. */
 export function LiveMap({ of }: { readonly of?: string }) {
-  const { app, words, screen } = useShell();
+  const { app, words, screen, own } = useShell();
   const { actions } = app;
   const place = useRef<HTMLDivElement>(null);
   const steady = useMemo(() => steadySlice(), []);
@@ -64,11 +64,11 @@ export function LiveMap({ of }: { readonly of?: string }) {
   const differing = useDiffering();
   const look = useScreen((all) => all.look);
   const lookAt = useLate(look === null ? null : loadLook);
-  const model = useMemo(
-    () => mapModel(words, state, replicas, phone, atlas),
-    [words, state, replicas, phone, atlas],
-  );
-  const frameSource = useMemo(() => createFrameSource(app, words), [app, words]);
+  const model = useMemo(() => {
+    const usual = mapModel(words, state, replicas, phone, atlas);
+    return own?.map(usual, state) ?? usual;
+  }, [words, state, replicas, phone, atlas, own]);
+  const frameSource = useMemo(() => createFrameSource(app, words, own), [app, words, own]);
   const groupsOf = useCallback(
     (cut: readonly string[]) => previewGroups(state.scenario, cut),
     [state.scenario],

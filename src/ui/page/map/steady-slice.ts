@@ -1,7 +1,16 @@
 /** The map follows the network and what signs say, not every answer: slices alike in these are one to it. */
 import type { Slice } from '../../../store/state/state.ts';
 
-const onMap = ({ cuts, groups, phones, faults, gathering, signs, looks }: Slice): string =>
+const onMap = ({
+  cuts,
+  groups,
+  phones,
+  faults,
+  gathering,
+  signs,
+  looks,
+  payments,
+}: Slice): string =>
   JSON.stringify([
     cuts,
     groups,
@@ -10,6 +19,8 @@ const onMap = ({ cuts, groups, phones, faults, gathering, signs, looks }: Slice)
     gathering,
     signs,
     looks,
+    payments?.signs,
+    payments?.banks,
   ]);
 
 /** Returns what gives for each slice the first of those that look the same. */

@@ -12,6 +12,7 @@ export async function fetchSystem({
     import('../../panels/systems/system-panel.tsx'),
     import('./system-plate.tsx'),
     import('../rule/sight.tsx'),
+    import('../own.ts').then(({ loadOwn }) => loadOwn('payments', words, language)),
     import('../../../words/kept/page/index.ts').then(({ wordsAbout }) =>
       Promise.all(
         GALLERY.map(({ scenario }) => wordsAbout(words, language, lookedAt(scenario).kept)),

@@ -1,4 +1,5 @@
 /** One cable, and all of them in a table. */
+import { blockOf } from '../../../store/run/groups.ts';
 import { LIMITS } from '../../../store/draft/limits.ts';
 import { crossingNow, losingNow, setHand } from '../../../store/run/hand-settings.ts';
 import { duration } from '../../../words/format.ts';
@@ -48,12 +49,16 @@ export function CablePart({ breaking }: { readonly breaking: Breaking }) {
         <fieldset className="break-deeds">
           <legend>{says.cable.named}</legend>
           <div className="break-row">
-            {scenario.cuts.map(({ id, fibres, where }) => (
+            {scenario.cuts.map((cut) => (
               <Deed
-                key={id}
-                label={capital(cutName(words, id))}
-                idle={fibres.every((each) => slice.cuts[each] !== undefined)}
-                onDo={() => actions.cut(fibres, where)}
+                key={cut.id}
+                label={capital(cutName(words, cut.id))}
+                idle={!cut.oneWay && cut.fibres.every((each) => slice.cuts[each] !== undefined)}
+                onDo={() =>
+                  cut.oneWay
+                    ? actions.hand(blockOf(scenario, cut))
+                    : actions.cut(cut.fibres, cut.where)
+                }
               />
             ))}
           </div>

@@ -76,7 +76,10 @@ export function thingsToShow(app: App, screen: Screen): readonly Thing[] {
   if (isCut) return [...pays, ...rule, ...broken, story];
   if (wasCut) return [...broken, story];
   const first = payments.length === 0 ? pays.slice(0, 1) : rule;
-  const cuts = scenario.cuts.slice(0, 1).map((cut): Thing => ({ kind: 'cut', cut }));
+  const cuts = scenario.cuts
+    .filter(({ oneWay }) => !oneWay)
+    .slice(0, 1)
+    .map((cut): Thing => ({ kind: 'cut', cut }));
   return [...first, ...broken, ...cuts, story];
 }
 

@@ -81,7 +81,7 @@ function boardsOf({ nodes }: MapLayout, hosts: readonly string[], now: Previewed
   hosts.forEach((host, slot) => {
     const at = nodes[host];
     if (!at) return;
-    const value = now?.replicas[slot]?.value ?? null;
+    const value = now?.payments?.signs[slot] ?? now?.replicas[slot]?.value ?? null;
     const text = value === null ? '' : count(value);
     const width = 22 + 17 * text.length;
     const hides = (x: number): boolean =>

@@ -105,6 +105,7 @@ export function show({ app, screen }: Led, one: Try): void {
     unsubscribe();
     if (!showing.delete(app)) return;
     screen.setState({ look: null });
+    if (steps.some(({ deed }) => deed.kind === 'speed')) actions.setSpeed('auto');
     if (!isOver) {
       screen.setState({ showing: null });
       return;
@@ -160,6 +161,7 @@ function carryOut({ actions }: App, deeds: readonly Deed[]): void {
     if (deed.kind === 'rule') actions.setMode(deed.mode);
     else if (deed.kind === 'strategy') actions.tune([{ path: 'strategy', value: deed.name }]);
     else if (deed.kind === 'repair') actions.repairAll();
-    else actions.hand(deed);
+    else if (deed.kind === 'speed') actions.setSpeed(deed.factor);
+    else if (deed.kind !== 'watch') actions.hand(deed);
   }
 }

@@ -22,6 +22,7 @@ export function turnsNow(
 /** Whether the last of them is seen on the map, or answered. */
 function hasCome(deeds: readonly Deed[], { slice, scenario }: Told): boolean {
   const last = deeds.at(-1)!;
+  if (last.kind === 'watch') return true;
   if (last.kind === 'repair') return !anyBroken(slice);
   if (last.kind !== 'invoke') return anyBroken(slice);
   const asked = deeds.filter((deed) => deed.kind === 'invoke' && deed.client === last.client);

@@ -12,6 +12,10 @@ interface About extends At {
   /** An operation in words, from `whose`. */
   readonly what: string;
 }
+interface Calling extends About {
+  /** The service that is asked. */
+  readonly other: string;
+}
 /** Copies that did the same, in turn. */
 interface Chorus {
   readonly places: string;
@@ -126,6 +130,33 @@ const written = (it: KeptEn) => ({
     },
     'duplicate-answered': (p: About) =>
       `${p.place} has carried out ${p.what} before, and gives the same answer again.`,
+    calls: {
+      acts: {
+        take: 'take the money',
+        give: 'give the money',
+        'hold-to-take': 'hold the money, and be ready',
+        'hold-to-give': 'be ready',
+        settle: 'carry it out',
+        undo: 'undo it',
+        other: 'do its part',
+      },
+      asks: (p: Calling & { act: string }) =>
+        `${p.place} asks ${p.other} to ${p.act}, for ${p.what}.`,
+      again: (p: Calling & { act: string }) =>
+        `${p.place} asks ${p.other} again, under the same id, to ${p.act}, for ${p.what}.`,
+      yes: (p: Calling) => `${p.other} says yes to ${p.place}, about ${p.what}.`,
+      no: (p: Calling) => `${p.other} says no to ${p.place}, about ${p.what}.`,
+      silent: (p: Calling) =>
+        `${p.place} hears nothing from ${p.other} about ${p.what}: it may or may not be done.`,
+      breaker: {
+        open: (p: At & { other: string }) =>
+          `Circuit breaker open: ${p.place} turns away whatever needs ${p.other}.`,
+        'half-open': (p: At & { other: string }) =>
+          `Circuit breaker half-open: ${p.place} lets one request try ${p.other}.`,
+        closed: (p: At & { other: string }) =>
+          `Circuit breaker closed: ${p.other} has answered, and ${p.place} lets everything in again.`,
+      },
+    },
     coordinated: {
       read: (p: About & { others: string }) =>
         `${p.place} asks ${p.others} what they hold, for ${p.what}.`,

@@ -109,6 +109,30 @@ const written = (it: KeptHi): FeedWords => ({
     },
     'duplicate-answered': (p) =>
       `${p.place} yeh pehle kar chuka hai, wahi jawab phir deta hai: ${p.what}.`,
+    calls: {
+      acts: {
+        take: 'paise kaatiye',
+        give: 'paise jama kijiye',
+        'hold-to-take': 'paise hold karke ready rahiye',
+        'hold-to-give': 'ready rahiye',
+        settle: 'ab kar dijiye',
+        undo: 'wapas kijiye',
+        other: 'apna hissa kijiye',
+      },
+      asks: (p) => `${p.place} ${p.other} se kehta hai, “${p.act}”: ${p.what}.`,
+      again: (p) => `${p.place} usi id se ${p.other} se phir kehta hai, “${p.act}”: ${p.what}.`,
+      yes: (p) => `${p.place} ko ${p.other} se haan mili: ${p.what}.`,
+      no: (p) => `${p.place} ko ${p.other} se na mili: ${p.what}.`,
+      silent: (p) =>
+        `${p.place} ko ${p.other} se jawab nahi mila, hua ya nahi pata nahi: ${p.what}.`,
+      breaker: {
+        open: (p) => `Circuit breaker open: ${p.place} ${p.other} wali har request mana karta hai.`,
+        'half-open': (p) =>
+          `Circuit breaker half-open: ${p.place} ek request se ${p.other} ko try karta hai.`,
+        closed: (p) =>
+          `Circuit breaker closed: ${p.other} ne jawab diya, ${p.place} phir sab requests leta hai.`,
+      },
+    },
     coordinated: {
       read: (p) => `${p.place} ${p.others} se poochta hai ki unke paas kya hai: ${p.what}.`,
       readAlone: (p) => `${p.place} sirf apni copy dekhta hai: ${p.what}.`,

@@ -99,6 +99,27 @@ const written = (it: KeptHi): FeedWords => ({
       other: (p) => `${p.place} ने मना किया: ${p.what}।`,
     },
     'duplicate-answered': (p) => `${p.place} यह पहले कर चुका है, वही जवाब फिर देता है: ${p.what}।`,
+    calls: {
+      acts: {
+        take: 'पैसे काटिए',
+        give: 'पैसे जमा कीजिए',
+        'hold-to-take': 'पैसे रोककर तैयार रहिए',
+        'hold-to-give': 'तैयार रहिए',
+        settle: 'अब कर दीजिए',
+        undo: 'वापस कीजिए',
+        other: 'अपना हिस्सा कीजिए',
+      },
+      asks: (p) => `${p.place} ${p.other} से कहता है, “${p.act}”: ${p.what}।`,
+      again: (p) => `${p.place} उसी id से ${p.other} से फिर कहता है, “${p.act}”: ${p.what}।`,
+      yes: (p) => `${p.place} को ${p.other} से हाँ मिली: ${p.what}।`,
+      no: (p) => `${p.place} को ${p.other} से ना मिली: ${p.what}।`,
+      silent: (p) => `${p.place} को ${p.other} से जवाब नहीं मिला, हुआ या नहीं पता नहीं: ${p.what}।`,
+      breaker: {
+        open: (p) => `सर्किट ब्रेकर open: ${p.place} ${p.other} वाली हर रिक्वेस्ट मना करता है।`,
+        'half-open': (p) => `सर्किट ब्रेकर half-open: ${p.place} एक रिक्वेस्ट से ${p.other} को आज़माता है।`,
+        closed: (p) => `सर्किट ब्रेकर closed: ${p.other} ने जवाब दिया, ${p.place} फिर सब रिक्वेस्ट लेता है।`,
+      },
+    },
     coordinated: {
       read: (p) => `${p.place} ${p.others} से पूछता है कि उनके पास क्या है: ${p.what}।`,
       readAlone: (p) => `${p.place} सिर्फ़ अपनी कॉपी देखता है: ${p.what}।`,

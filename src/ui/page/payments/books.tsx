@@ -1,0 +1,70 @@
+/** In place of the verdict: whether the banks' books add up, who was answered, and what is Pending. */
+import type { PaymentsSeen } from '../../../engine/index.ts';
+import { count } from '../../../words/format.ts';
+import type { PaymentMessages } from '../../../words/load-payments.ts';
+import { useActions } from '../../base/context.ts';
+import { ToolIcon, TrackIcon } from '../../base/icons/icons.tsx';
+import type { Track } from '../../base/icons/icons.tsx';
+import { usePayments, useSpeech } from '../../base/payments.ts';
+import { Replaying } from '../../base/replaying.tsx';
+import '../../panels/meters/meters.css';
+
+export function verdictOf(
+  { board }: PaymentMessages,
+  money: PaymentsSeen['money'],
+): { readonly kind: Track; readonly text: string } {
+  if (!money) return { kind: 'unknown', text: board.unread };
+  const amount = Math.abs(money.made);
+  if (amount === 0) return { kind: 'fits', text: board.right };
+  return { kind: 'contradicts', text: board[money.made > 0 ? 'made' : 'gone']({ amount }) };
+}
+
+export function Books() {
+  const speech = useSpeech();
+  const seen = usePayments();
+  const { openPanel } = useActions();
+  if (!speech || !seen) return null;
+  const { words, says } = speech;
+  const { money, tally } = seen;
+  const { kind, text } = verdictOf(says, money);
+  const answered = words.meters.ratio({ answered: tally.answered, of: tally.asked });
+  const open = () => openPanel('payments');
+  return (
+    <section className="board books" data-verdict={kind} data-rest aria-label={words.verdict.label}>
+      <Replaying />
+      <div className="verdict">
+        <TrackIcon kind={kind} />
+        <p className="verdict-line" data-long={!money} aria-live="polite">
+          {text}
+        </p>
+        <p className="verdict-small">{money && says.board.sum(money)}</p>
+        <button type="button" className="verdict-why" onClick={open}>
+          <span>{words.verdict.seeWhy}</span>
+          <ToolIcon kind="onward" />
+        </button>
+      </div>
+      <div className="meters only-wide">
+        <div className="meter">
+          <button type="button" className="meter-big" onClick={open}>
+            <strong>{words.meters.answered}</strong> <b>{answered}</b>{' '}
+            <span>{words.meters.sinceStart}</span>
+          </button>
+        </div>
+        <div className="meter">
+          <button type="button" className="meter-big" onClick={open}>
+            <strong>{says.board.pending}</strong> <b>{count(tally.pending)}</b>{' '}
+            <span>{says.board.now({ ever: tally.werePending })}</span>
+          </button>
+        </div>
+      </div>
+      <div className="meter-line only-phone">
+        <button type="button" onClick={open}>
+          <b>{words.meters.answered}</b> <em>{answered}</em>
+        </button>
+        <button type="button" onClick={open}>
+          <b>{says.board.pending}</b> <em>{count(tally.pending)}</em>
+        </button>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,11 @@
+import type { StoreApi } from 'zustand/vanilla';
+import type { Screen } from '../../base/screen.ts';
+
+/** Gives single keys another meaning; returns the undo. */
+export function takeKeys(screen: StoreApi<Screen>, taken: Screen['keys']): () => void {
+  screen.setState(({ keys }) => ({ keys: { ...keys, ...taken } }));
+  return () =>
+    screen.setState(({ keys }) => ({
+      keys: Object.fromEntries(Object.entries(keys).filter(([key, act]) => act !== taken[key])),
+    }));
+}
