@@ -133,26 +133,32 @@ const spot = (side: SignSpot['side'], dx = 0, dy = 0): SignSpot => ({ side, dx, 
 
 export const BANKS: BankDrawing = {
   beside: {
-    'bank-mumbai': { ...always({ dx: -2.4, dy: -3.8 }), low: { dx: -1.6, dy: -3.6 } },
-    'bank-delhi': always({ dx: 4, dy: 0.4 }),
-    'bank-bengaluru': { ...always({ dx: -4.4, dy: 1.6 }), low: { dx: -4.6, dy: 0.6 } },
+    'bank-mumbai': { wide: { dx: -2.4, dy: -3.8 }, phone: { dx: -1.8, dy: -3.8 }, low: { dx: -0.7, dy: -4 } },
+    'bank-delhi': { ...always({ dx: 3.2, dy: 0.4 }), wide: { dx: 4, dy: 0.4 } },
+    'bank-bengaluru': always({ dx: -4, dy: 1.6 }),
   },
   signs: {
-    'bank-mumbai': always(spot('west', 0, -1.4)),
+    'bank-mumbai': { ...always(spot('west', 0, -1.2)), phone: spot('north', -4, -0.4) },
     'bank-delhi': always(spot('east')),
-    'bank-bengaluru': { ...always(spot('west', 0, 1)), low: spot('west', 0, 0.4) },
-    'switch-mumbai': always(spot('west', 0, 1.2)),
-    'switch-hyderabad': always(spot('east', 0.6, -3)),
-    'switch-chennai': always(spot('east', 0, 0.6)),
+    'bank-bengaluru': always(spot('west', 0, 0.8)),
+    'switch-mumbai': always(spot('west', 0, 0.4)),
+    'switch-hyderabad': { ...always(spot('east', 1.8, -1.4)), wide: spot('east', 1.4, -1.8) },
+    'switch-chennai': { ...always(spot('east', 0.6, -0.6)), wide: spot('east', 0, 0.6) },
   },
   pins: {
-    mumbai: always({ dx: 0.5, dy: 2.5 }),
+    mumbai: always({ dx: -0.3, dy: 3.2 }),
     delhi: always({ dx: -2.4, dy: -0.4 }),
     bengaluru: always({ dx: 0.6, dy: 2.2 }),
   },
-  bows: { 'bank-mumbai-line': 0, 'bank-delhi-line': 0, 'bank-bengaluru-line': 0, 'mumbai-delhi': -0.06, 'delhi-bengaluru': 0.1 },
-  frame: { wide: box(61.5, 7, 93.5, 33.5), phone: box(61, 7.6, 92, 32.5) },
-  low: { wide: box(61.5, 7, 93.5, 33.5), phone: box(59, 9.4, 94, 31) },
+  bows: {
+    'bank-mumbai-line': 0,
+    'bank-delhi-line': 0,
+    'bank-bengaluru-line': 0,
+    'mumbai-delhi': -0.02,
+    'delhi-bengaluru': 0.1,
+  },
+  frame: { wide: box(61.5, 7, 93.5, 33.5), phone: box(60.5, 6, 94.5, 32.5) },
+  low: { wide: box(61.5, 7, 93.5, 33.5), phone: box(59.4, 4.6, 96, 29.6) },
 };
 
 /** Sideways bend per length of the cables between cities. */

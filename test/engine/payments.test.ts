@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { ENGINE_REVISION, createSimulation, parseScenario } from '../../src/engine/index.ts';
 import type { Intervention, Scenario, Setting, Simulation } from '../../src/engine/index.ts';
 import { wishOf } from '../../src/engine/model.ts';
-import { moneyIn } from '../../src/engine/scenario/money.ts';
+import { moneyIn, openIn } from '../../src/engine/scenario/money.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
 import { upi } from '../../src/engine/systems/upi/scenario.ts';
 
@@ -84,9 +84,11 @@ test('money for a bank out of reach is on its way until it is back, and then arr
   const heal: Intervention = { kind: 'heal', at: 40 * SECOND, fibres: [LINE] };
   const during = played(30 * SECOND, [cut, heal]);
   expect(during.history[0]).toMatchObject({ outcome: 'unknown', why: 'timed-out' });
-  expect(moneyIn(during)).toMatchObject({ onTheWay: 300, open: 1 });
+  expect(moneyIn(during)).toMatchObject({ onTheWay: 300, made: 0 });
+  expect(openIn(during)).toHaveLength(1);
   during.runUntil(110 * SECOND);
-  expect(moneyIn(during)).toMatchObject({ onTheWay: 0, open: 0 });
+  expect(moneyIn(during)).toMatchObject({ onTheWay: 0, made: 0 });
+  expect(openIn(during)).toEqual([]);
   expect(balances(during)).toEqual([4700, 5300]);
 });
 

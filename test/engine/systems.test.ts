@@ -12,8 +12,15 @@ test('a range bears three runs in a hundred outside it, one value none', () => {
   expect(borneOut({ range: [0, 4] }, [3, 3, 9]).holds).toBe(false);
 });
 
+test('what seldom happens is held to its mean once there are a hundred runs', () => {
+  const claim = { range: [0, 5], mean: [1, 2] } as const;
+  expect(borneOut(claim, [0, 0]).holds).toBe(true);
+  expect(borneOut(claim, Array<number>(100).fill(0)).holds).toBe(false);
+  expect(borneOut(claim, Array<number>(100).fill(1)).holds).toBe(true);
+});
+
 describe.each(MEASURED)('$scenario.name', (system) => {
-  const { scenario, runs, claims } = system;
+  const { scenario, runs, claims, unmeasured } = system;
 
   test('resolves, and says each of its claims in every language', () => {
     for (const variant of Object.values(runs)) {
@@ -28,7 +35,8 @@ describe.each(MEASURED)('$scenario.name', (system) => {
   });
 
   test.each(Object.entries(runs))('%s shows what it claims', (name, variant) => {
-    const simulation = createSimulation({ ...variant, seed: 7, engineRevision: ENGINE_REVISION });
+    const run = { ...variant, seed: 7, engineRevision: ENGINE_REVISION };
+    const simulation = createSimulation(run, { measured: !unmeasured });
     const about = claims
       .filter(({ run }) => run === name)
       .map((claim) => ({ ...claim, at: claim.at ?? scenario.duration }))

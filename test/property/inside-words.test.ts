@@ -4,7 +4,7 @@ import { OTHER_HAPPENINGS } from '../../src/engine/chronicle/happenings.ts';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { ChronicleLine, Happening, Intervention, Mode, Run } from '../../src/engine/index.ts';
 import { DYNAMO_NOTES } from '../../src/engine/protocol/dynamo/notes.ts';
-import { RAFT_NOTES } from '../../src/engine/protocol/raft/messages.ts';
+import { CALL_NOTES, RAFT_NOTES } from '../../src/engine/protocol/raft/messages.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { besideOriginals } from '../../src/store/run/as-shipped.ts';
 import { FEED_KINDS, kindOf } from '../../src/ui/told/kinds.ts';
@@ -59,6 +59,10 @@ const ANY = {
   keys: ['wallet'],
   replica: 4,
   fibre: 1,
+  callee: 'bank-delhi',
+  act: 'take',
+  answer: 'silent',
+  state: 'half-open',
   service: 0,
   mode: 'ap',
   messageClass: 'copy',
@@ -91,7 +95,7 @@ function sample(kind: string, why: string): ChronicleLine {
   };
 }
 
-const ALL = [...RAFT_NOTES, ...DYNAMO_NOTES, ...OTHER_HAPPENINGS];
+const ALL = [...RAFT_NOTES, ...CALL_NOTES, ...DYNAMO_NOTES, ...OTHER_HAPPENINGS];
 
 function expectSentence(sentence: string): void {
   expect(sentence).not.toMatch(/undefined|NaN|\[object|\$\{/);

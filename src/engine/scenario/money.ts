@@ -2,9 +2,10 @@
 import { KINDS } from '../data/index.ts';
 import { accountOf } from '../data/account/record.ts';
 import type { Posting } from '../data/account/record.ts';
-import { paymentsOf, stepId } from '../data/payments/record.ts';
+import { paymentsOf } from '../data/payments/record.ts';
 import type { Payment } from '../data/payments/record.ts';
 import { isOver } from '../data/payments/stages.ts';
+import { stepId } from '../data/record.ts';
 import type { Kind } from '../data/record.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
 import { wishOf } from '../model.ts';

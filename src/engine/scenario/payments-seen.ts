@@ -1,9 +1,9 @@
 /** Payments between banks at one moment, as plain data: the books, what waits, and the last payment of each phone. */
-import { bankOf, paymentsOf } from '../data/payments/record.ts';
+import { paymentsOf } from '../data/payments/record.ts';
 import type { Payment } from '../data/payments/record.ts';
 import { isOver } from '../data/payments/stages.ts';
 import type { Stage } from '../data/payments/stages.ts';
-import { fieldsOf } from '../data/record.ts';
+import { bankOf, fieldsOf } from '../data/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { Hop } from '../measure/ways.ts';
 import type { Key, Micros, OperationId } from '../model.ts';

@@ -45,6 +45,8 @@ export interface Inquiry {
   /** Checks sent so far, and when the next leaves; null: none will. */
   readonly checks: number;
   readonly nextAt: Micros | null;
+  /** From the last check to that. */
+  readonly pause: Micros;
   /** What the last answer showed of the key, and when it came. */
   readonly seen: { readonly content: Content; readonly at: Micros } | null;
   /** What came of it; null: still Pending. */
@@ -122,7 +124,7 @@ export class CheckingClients extends Clients {
     if (outcome !== 'unknown') return this.learn(now, id, reply, out);
     if (op.f !== 'update') return;
     const nextAt = checks ? now + checks.first : null;
-    const all = [...this.inquiries[client]!, { id, checks: 0, nextAt, seen: null, told: null }];
+    const all = [...this.inquiries[client]!, { id, checks: 0, nextAt, pause: 0, seen: null, told: null }];
     const checking = all.filter((one) => one.nextAt !== null);
     this.inquiries[client] = all;
     if (checking.length > AT_ONCE) this.replace({ ...checking[0]!, nextAt: null });
@@ -136,10 +138,9 @@ export class CheckingClients extends Clients {
     const { pause, growth, most } = this.conducts[client]!.checks!;
     this.ask(idOf(id, inquiry.checks % CALL_OFF), { f: 'read', key: op.key }, inquiry, out);
     const checks = inquiry.checks + 1;
-    let wait = pause;
-    for (let i = 1; i < checks && growth > 1; i++) wait *= growth;
+    const wait = checks === 1 ? pause : inquiry.pause * growth;
     const nextAt = checks < most ? now + wait : null;
-    this.replace({ ...inquiry, checks, nextAt });
+    this.replace({ ...inquiry, checks, nextAt, pause: wait });
     if (nextAt !== null) out.setAlarm(client, nextAt, -ordinalOf(id) - 1);
   }
 

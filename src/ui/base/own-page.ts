@@ -15,7 +15,8 @@ export interface OwnPage {
   readonly Verdict: ComponentType;
   /** `cards`: whose phones were chosen. Null: what the page says by itself is right. */
   readonly caption: (state: Seen, cards: readonly string[]) => string | null;
-  readonly map: (model: MapModel, state: Seen) => MapModel;
+  /** `short`: it is laid out as on a phone. */
+  readonly map: (model: MapModel, state: Seen, short: boolean) => MapModel;
   /** Of a message that carries on what a hand asked for; undefined: the usual one. */
   readonly label: (flight: FlightFrame, state: Seen) => string | undefined;
   /** Side by side: what a run is called and how another is chosen, what its phones and its end say, the hands. */

@@ -38,7 +38,10 @@ export const withBanks = (atlas: SignedAtlas, scenario: Scenario): SignedAtlas =
   ...atlas,
   frame: BANKS.frame,
   // A bank that is cut off takes no land with it.
-  rings: atlas.rings.map((ring) => ({ ...ring, hosts: ring.hosts.filter((id) => !id.startsWith('bank-')) })),
+  rings: atlas.rings.map((ring) => ({
+    ...ring,
+    hosts: ring.hosts.filter((id) => !id.startsWith('bank-')),
+  })),
   cables: atlas.cables.map((cable) => {
     const bow = BANKS.bows[cable.fibre];
     return bow === undefined ? cable : { ...cable, bow: { wide: bow, phone: bow } };

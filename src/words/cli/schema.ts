@@ -176,7 +176,18 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   payMax: 'Greatest payment, in rupees.',
   blind: 'Whether changes set the balance to such an amount, in place of paying from it.',
   removeShare: 'Share of such changes that remove the balance, 0 to 1.',
-  payees: 'Whom changes pay, by their addresses, through a service between banks.',
+  payees:
+    'Whom changes pay through a service between banks: addresses, or the beginning that several share.',
+  checks: 'How phones ask what became of a payment that is Pending; absent: only their owners do.',
+  'services.*.checks.first': 'From Pending to the first check.',
+  'services.*.checks.pause': 'From the first check to the second.',
+  'services.*.checks.growth': 'Each further pause is so many times the one before.',
+  'services.*.checks.most': 'Checks for one payment.',
+  'services.*.raft.limits':
+    'Of a switch: payments a second that it lets in, by a bank that they need.',
+  'services.*.raft.capacity':
+    'Of a bank: postings a second that it carries out; it declines the rest.',
+  oneWay: 'Its cables stay whole: what the machines of its first side send dies at all others.',
   rush: 'A time in which everybody comes more often.',
   'clients[].workload.rush.start': 'When it begins.',
   'clients[].workload.rush.end': 'When it is over.',

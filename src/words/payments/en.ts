@@ -35,7 +35,7 @@ export const en = {
     saga: { name: 'Cancel first', term: 'saga' },
     'two-phase': { name: 'Both ready first', term: '2PC' },
     more: 'Checks, circuit breaker',
-    moreShort: 'More',
+    moreShort: 'Settings',
   },
   breaker: {
     states: { closed: 'closed', open: 'open', 'half-open': 'half-open' },
@@ -84,7 +84,7 @@ export const en = {
     unheard: 'has not heard of it',
     turnedAway: 'has not begun it',
     waits: 'waits for an answer',
-    again: (p: { wait: number }) => `no answer; asks again in ${wholeSeconds(p.wait)}`,
+    again: (p: { wait: number }) => `no answer; again in ${wholeSeconds(p.wait)}`,
     knowsPaid: (p: { since: number }) => `knows since ${moment(p.since)}: paid`,
     knowsUnpaid: (p: { since: number }) => `knows since ${moment(p.since)}: not paid`,
     dropped: 'has called it off',

@@ -20,7 +20,7 @@ export const hiLatn: PaymentMessages = {
     saga: { name: 'Pehle cancel', term: 'saga' },
     'two-phase': { name: 'Pehle dono ready', term: '2PC' },
     more: 'Status check, circuit breaker',
-    moreShort: 'Aur',
+    moreShort: 'Settings',
   },
   breaker: {
     states: { closed: 'closed', open: 'open', 'half-open': 'half-open' },
@@ -34,7 +34,7 @@ export const hiLatn: PaymentMessages = {
   },
   phone: {
     idle: 'Abhi koi payment nahi.',
-    pay: (p) => `${p.payee} ko ${rupees(p.amount)}`,
+    pay: (p) => `Pay ${p.payee} ${rupees(p.amount)}`,
     choose: 'Kisko, aur kitna',
     status: 'Status',
     statusLabel: (p) => `${p.name}: Status. Poochiye ki payment ka kya hua`,
@@ -97,7 +97,7 @@ export const hiLatn: PaymentMessages = {
   },
   map: {
     account: (p) => `${p.name} ka account`,
-    open: 'adhoore',
+    open: 'baaki',
     calls: (p) => `bina jawab: ${count(p.n)}`,
     asks: {
       take: (p) => `${rupees(p.amount)} kaatiye`,

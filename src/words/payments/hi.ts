@@ -34,7 +34,7 @@ export const hi: PaymentMessages = {
   },
   phone: {
     idle: 'अभी कोई पेमेंट नहीं।',
-    pay: (p) => `${p.payee} को ${rupees(p.amount)}`,
+    pay: (p) => `${p.payee} को ${rupees(p.amount)} भेजिए`,
     choose: 'किसको, और कितना',
     status: 'स्टेटस',
     statusLabel: (p) => `${p.name}: स्टेटस। पूछिए कि पेमेंट का क्या हुआ`,
@@ -93,7 +93,7 @@ export const hi: PaymentMessages = {
   },
   map: {
     account: (p) => `${p.name} का खाता`,
-    open: 'अधूरे',
+    open: 'बाक़ी',
     calls: (p) => `बिना जवाब: ${count(p.n)}`,
     asks: {
       take: (p) => `${rupees(p.amount)} काटिए`,

@@ -9,24 +9,22 @@ import type { KindOf, Returned } from '../../data/record.ts';
 import type { Input, Micros, OperationId, Out, Protocol, Request, Why } from '../../model.ts';
 import type { Awaited } from '../record.ts';
 import type { Remembering } from '../state-machine/remembering.ts';
-import { NO_BREAKERS, admitted, heard, silent, stateOf } from './breakers.ts';
-import type { Breakers } from './breakers.ts';
+import { NO_BREAKERS, stateOf } from './breakers.ts';
+import { barred, learn } from './door.ts';
+import type { Door } from './door.ts';
 import { askAgain, named, refuse, setTimer, told, want } from './errands.ts';
 import type { Errand, Errands } from './errands.ts';
 import { termAt } from './log.ts';
-import { FULL, within } from './rates.ts';
-import type { Buckets } from './rates.ts';
+import { FULL } from './rates.ts';
 import type { RaftConfig } from './settings.ts';
 import type { RaftState, RaftTypes } from './state.ts';
 import { answerFrom, askedIn, keeping } from './waiting.ts';
 import type { Waiting } from './waiting.ts';
 
-interface CallingState extends RaftState {
+interface CallingState extends RaftState, Door {
   // Of a leader: gone when it is one no longer.
   readonly waiting: Map<OperationId, Waiting>;
   readonly errands: Errands;
-  breakers: Breakers;
-  buckets: Buckets;
   /** The term in which it has looked at every key; 0 = it does not lead. */
   calledIn: number;
 }
@@ -54,28 +52,13 @@ export function awaitedBy(replica: object, service: string, now: Micros): Awaite
   return { calls, breaker: stateOf(state.breakers, service, now) };
 }
 
-/** Notes where the breaker of one of these services has closed, opened, or lets one wish in. */
-function setBreakers(
-  state: CallingState,
-  breakers: Breakers,
-  services: readonly string[],
-  out: Out<RaftTypes>,
-): void {
-  for (const callee of new Set(services)) {
-    // At time 0 no pause is over: half-open is then a trial that is under way.
-    const [was, is] = [stateOf(state.breakers, callee, 0), stateOf(breakers, callee, 0)];
-    if (was !== is) out.note({ kind: 'breaker', callee, state: is });
-  }
-  state.breakers = breakers;
-}
-
 /** `limits`: wishes a second that are let in, by a service that they need. */
 export function createCallingRaft(
   raft: Protocol<RaftTypes>,
   kindOf: KindOf,
   limits?: Readonly<Record<string, number>>,
 ): Protocol<RaftTypes> {
-  /** Whether a wish is refused at the door, since it needs a service that is silent or has had its share. */
+  /** Whether a wish is refused before anything is done for it. */
   const refuses = (
     state: CallingState,
     input: Input<RaftTypes>,
@@ -87,18 +70,9 @@ export function createCallingRaft(
     const { request, origin } = asked;
     const { op, id } = request;
     const needs =
-      op.f === 'update'
-        ? (kindOf(op.key).needs?.(raft.held(state, op.key), op.key, op.change, id) ?? [])
-        : [];
-    const now = input.steady ?? input.now;
-    const breakers = breaker ? admitted(state.breakers, needs, breaker, now) : state.breakers;
-    const buckets = limits ? within(state.buckets, needs, limits, now) : state.buckets;
-    if (breakers && buckets) {
-      setBreakers(state, breakers, needs, out);
-      state.buckets = buckets;
-      return false;
-    }
-    const why = breakers ? 'overload' : 'breaker-open';
+      op.f === 'update' && kindOf(op.key).needs?.(raft.held(state, op.key), op.key, op.change, id);
+    const why = barred(state, needs || [], { breaker, limits }, input.steady ?? input.now, out);
+    if (!why) return false;
     const reply = { outcome: 'failed', why, answeredBy: [] } as const;
     if (origin === state.self) out.respond(id, reply);
     else out.send(origin, { kind: 'forward-reply', id, reply });
@@ -145,16 +119,8 @@ export function createCallingRaft(
       const propose = (request: Request): void =>
         raft.step(state, { kind: 'invoke', now: shown, steady, request }, config, kept);
       const hear = (errand: Errand, answer: Returned, why?: Why): void => {
-        const { service } = errand.call;
-        const { breaker } = config;
         out.note({ kind: 'call-returned', ...named(errand.call), answer });
-        if (breaker) {
-          const breakers =
-            answer === 'silent'
-              ? silent(state.breakers, service, breaker, steady)
-              : heard(state.breakers, service);
-          setBreakers(state, breakers, [service], out);
-        }
+        if (config.breaker) learn(state, errand.call.service, answer, config.breaker, steady, out);
         propose(told(errand, answer, why));
       };
       if (input.kind === 'returned') {

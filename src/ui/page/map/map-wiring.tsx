@@ -66,7 +66,7 @@ export function LiveMap({ of }: { readonly of?: string }) {
   const lookAt = useLate(look === null ? null : loadLook);
   const model = useMemo(() => {
     const usual = mapModel(words, state, replicas, phone, atlas);
-    return own?.map(usual, state) ?? usual;
+    return own?.map(usual, state, phone) ?? usual;
   }, [words, state, replicas, phone, atlas, own]);
   const frameSource = useMemo(() => createFrameSource(app, words, own), [app, words, own]);
   const groupsOf = useCallback(

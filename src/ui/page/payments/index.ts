@@ -30,7 +30,8 @@ export async function paymentsPage(own: Messages, language: WordsLanguage): Prom
     Phones: PayingPhone,
     Verdict: Books,
     caption: ({ scenario, slice }, cards) => captionOf({ words, says, scenario }, slice, cards),
-    map: (model, { scenario, slice }) => mapOf({ words, says, scenario }, model, slice),
+    map: (model, { scenario, slice }, short) =>
+      mapOf({ words, says, scenario }, model, slice, short),
     label: (flight, { scenario, slice }) => labelOf({ words, says, scenario }, flight, slice),
     lanes: LANES,
   };

@@ -1,5 +1,5 @@
 /** Signs of banks show an account, those of the switch what is unfinished; calls say what they ask for. */
-import type { PaymentsSeen, Scenario } from '../../../engine/index.ts';
+import type { BankSeen, PaymentsSeen, Scenario } from '../../../engine/index.ts';
 import { mainService } from '../../../store/run/groups.ts';
 import type { FlightFrame } from '../../../store/state/app.ts';
 import type { State } from '../../../store/state/state.ts';
@@ -18,8 +18,8 @@ const slotsIn = ({ services }: Scenario) =>
     hosts.map((host) => ({ service, host })),
   );
 
-/** One machine's; of a machine that is both, the switch's. */
-function signOf(speech: Speech, seen: PaymentsSeen, sign: SignModel): SignModel {
+/** One machine's; of a machine that is both, the switch's. `short`: there is no room for a second line. */
+function signOf(speech: Speech, seen: PaymentsSeen, sign: SignModel, short: boolean): SignModel {
   const { words, says, scenario } = speech;
   const slots = slotsIn(scenario);
   const isSwitch = mainService(scenario).hosts.includes(sign.host);
@@ -30,42 +30,38 @@ function signOf(speech: Speech, seen: PaymentsSeen, sign: SignModel): SignModel 
   if (slot < 0) return sign;
   const bank = bankAt(slots[slot]!.service);
   const number = seen.signs[slot] ?? null;
+  const value = number === null ? '—' : (bank ? rupees : count)(number);
+  const line = bank ? bankLine(speech, bank) : says.map.open;
   const { room: _, ...rest } = sign;
-  const own = bank
-    ? {
-        value: number === null ? '—' : rupees(number),
-        age:
-          bank.calls > 0
-            ? says.map.calls({ n: bank.calls })
-            : says.map.account({ name: ownerOf(speech, bank.account) }),
-      }
-    : {
-        name: placeName(words, sign.host),
-        shortName: says.switch,
-        value: number === null ? '—' : count(number),
-        age: says.map.open,
-      };
-  const next = { ...rest, ...own, stale: false };
-  const value = `${own.value}, ${own.age}`;
-  return {
-    ...next,
-    label: words.map.sign({ ...next, place: next.name, value, leads: sign.leader }),
-  };
+  const name = bank ? sign.name : placeName(words, sign.host);
+  const next = { ...rest, name, value, stale: false, ...(!bank && { shortName: says.switch }) };
+  const told = `${value}, ${line}`;
+  const label = words.map.sign({ ...next, place: name, value: told, leads: sign.leader });
+  if (!short) return { ...next, label, age: line };
+  return bank ? { ...next, label } : { ...next, label, value: `${value} ${line}`, room: ROOM };
 }
 
-export function mapOf(speech: Speech, model: MapModel, slice: Slice): MapModel {
+/** A short sign of the switch keeps its size, whatever the count. */
+const ROOM = '0'.repeat(7);
+
+function bankLine(speech: Speech, { calls, account }: BankSeen): string {
+  const { map } = speech.says;
+  return calls > 0 ? map.calls({ n: calls }) : map.account({ name: ownerOf(speech, account) });
+}
+
+export function mapOf(speech: Speech, model: MapModel, slice: Slice, short: boolean): MapModel {
   const seen = slice.payments;
   if (!seen) return model;
   const signs = model.signs.map((sign) => {
-    if (!sign.copies) return signOf(speech, seen, sign);
-    const copies = sign.copies.map((copy) => signOf(speech, seen, copy));
+    if (!sign.copies) return signOf(speech, seen, sign, short);
+    const copies = sign.copies.map((copy) => signOf(speech, seen, copy, short));
     const [gathered] = citySigns(speech.words, copies, {
       [sign.host]: copies.map(({ host }) => host),
     });
     // A bank's copies stand in one room: one that lags by a millisecond is no news.
-    const { value = '—', age = '' } = copies.find(({ lamp }) => lamp !== 'crashed') ?? {};
+    const { value, age } = copies.find(({ lamp }) => lamp !== 'crashed') ?? copies[0]!;
     const { room: _, ...rest } = gathered!;
-    return { ...rest, value, age };
+    return { ...rest, value, ...(age !== undefined && { age }) };
   });
   // Sides count the copies of the switch: where it is whole they have nothing to say.
   const { hosts } = mainService(speech.scenario);

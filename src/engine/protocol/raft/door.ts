@@ -1,0 +1,65 @@
+/** What a leader that calls others lets in: nothing that needs a service which is silent, or has had its share. */
+import type { Returned } from '../../data/record.ts';
+import type { Micros, Out } from '../../model.ts';
+import { admitted, heard, silent, stateOf } from './breakers.ts';
+import type { BreakerSettings, Breakers } from './breakers.ts';
+import { within } from './rates.ts';
+import type { Buckets } from './rates.ts';
+import type { RaftTypes } from './state.ts';
+
+export interface Door {
+  breakers: Breakers;
+  buckets: Buckets;
+}
+
+interface Guards {
+  readonly breaker: BreakerSettings | undefined;
+  /** Wishes a second, by a service that they need. */
+  readonly limits: Readonly<Record<string, number>> | undefined;
+}
+
+/** Notes where the breaker of one of these services has closed, opened, or lets one wish in. */
+function setBreakers(
+  door: Door,
+  breakers: Breakers,
+  services: readonly string[],
+  out: Out<RaftTypes>,
+): void {
+  for (const callee of new Set(services)) {
+    // At time 0 no pause is over: half-open is then a trial that is under way.
+    const [was, is] = [stateOf(door.breakers, callee, 0), stateOf(breakers, callee, 0)];
+    if (was !== is) out.note({ kind: 'breaker', callee, state: is });
+  }
+  door.breakers = breakers;
+}
+
+/** Why a wish that needs these services is refused; null: it is let in, and counted. */
+export function barred(
+  door: Door,
+  needs: readonly string[],
+  { breaker, limits }: Guards,
+  now: Micros,
+  out: Out<RaftTypes>,
+): 'breaker-open' | 'overload' | null {
+  const breakers = breaker ? admitted(door.breakers, needs, breaker, now) : door.breakers;
+  if (!breakers) return 'breaker-open';
+  const buckets = limits ? within(door.buckets, needs, limits, now) : door.buckets;
+  if (!buckets) return 'overload';
+  setBreakers(door, breakers, needs, out);
+  door.buckets = buckets;
+  return null;
+}
+
+/** A service has answered a call, or has been silent for too long. */
+export function learn(
+  door: Door,
+  service: string,
+  answer: Returned,
+  breaker: BreakerSettings,
+  now: Micros,
+  out: Out<RaftTypes>,
+): void {
+  const { breakers } = door;
+  const next = answer === 'silent' ? silent(breakers, service, breaker, now) : heard(breakers, service);
+  setBreakers(door, next, [service], out);
+}
