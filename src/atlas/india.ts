@@ -133,7 +133,11 @@ const spot = (side: SignSpot['side'], dx = 0, dy = 0): SignSpot => ({ side, dx, 
 
 export const BANKS: BankDrawing = {
   beside: {
-    'bank-mumbai': { wide: { dx: -2.4, dy: -3.8 }, phone: { dx: -1.8, dy: -3.8 }, low: { dx: -0.7, dy: -4 } },
+    'bank-mumbai': {
+      wide: { dx: -2.4, dy: -3.8 },
+      phone: { dx: -1.8, dy: -3.8 },
+      low: { dx: -0.7, dy: -4 },
+    },
     'bank-delhi': { ...always({ dx: 3.2, dy: 0.4 }), wide: { dx: 4, dy: 0.4 } },
     'bank-bengaluru': always({ dx: -4, dy: 1.6 }),
   },

@@ -7,7 +7,6 @@ import type { SessionStatus } from '../checker/verdict.ts';
 import { Chronicle } from '../chronicle/chronicle.ts';
 import type { ChronicleLine } from '../chronicle/happenings.ts';
 import { Moments } from '../chronicle/moments.ts';
-import { ChunkedList } from '../history/chunked-list.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
 import type { Drawn } from '../kernel/draws.ts';
@@ -38,6 +37,7 @@ import type { Flows } from './flows.ts';
 import { groundOf } from './ground.ts';
 import { changesSomething } from './judge.ts';
 import type { Look } from './look.ts';
+import { Notes } from './notes.ts';
 import { isWhole, protocolNamed } from './plain-parts.ts';
 import type { Parts } from './plain-parts.ts';
 import { modeAt, serviceUnder } from './presets.ts';
@@ -64,23 +64,6 @@ export interface Watching {
   readonly chronicle?: boolean;
   /** Keeps every note of the whole run, however many there are. */
   readonly notes?: boolean;
-}
-
-/** Collects what replicas say about their own acts. */
-class Notes implements Observer {
-  readonly records: ChunkedList<NoteRecord>;
-
-  constructor(records = new ChunkedList<NoteRecord>()) {
-    this.records = records;
-  }
-
-  noted(time: Micros, slot: number, note: { readonly kind: string }): void {
-    this.records.push({ time, slot, note });
-  }
-
-  clone(): Notes {
-    return new Notes(this.records.clone());
-  }
 }
 
 class Composed implements Simulation {

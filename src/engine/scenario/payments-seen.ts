@@ -160,7 +160,15 @@ function followed(
     .filter(({ call }) => way.some((hop) => hop.call === call))
     .map(({ nextAt }) => nextAt);
   return {
-    ...{ id, invokedAt, finishedAt, outcome, why, from: op.key, to, stage, way },
+    id,
+    invokedAt,
+    finishedAt,
+    outcome,
+    why,
+    from: op.key,
+    to,
+    stage,
+    way,
     amount: Number(wish['amount']),
     learned: learnedOf(flows, id),
     earlier: own.filter((one) => one !== record && isPending(flows, one.id)).length,

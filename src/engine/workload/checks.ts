@@ -124,7 +124,10 @@ export class CheckingClients extends Clients {
     if (outcome !== 'unknown') return this.learn(now, id, reply, out);
     if (op.f !== 'update') return;
     const nextAt = checks ? now + checks.first : null;
-    const all = [...this.inquiries[client]!, { id, checks: 0, nextAt, pause: 0, seen: null, told: null }];
+    const all = [
+      ...this.inquiries[client]!,
+      { id, checks: 0, nextAt, pause: 0, seen: null, told: null },
+    ];
     const checking = all.filter((one) => one.nextAt !== null);
     this.inquiries[client] = all;
     if (checking.length > AT_ONCE) this.replace({ ...checking[0]!, nextAt: null });

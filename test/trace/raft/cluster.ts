@@ -20,6 +20,7 @@ import { raftExtension } from '../../../src/engine/protocol/raft/extension.ts';
 import { createJoiningRaft } from '../../../src/engine/protocol/raft/joining.ts';
 import type {
   RaftMessage,
+  CallNote,
   RaftNote,
   RaftRecord,
   RaftTimer,
@@ -82,7 +83,7 @@ export class Cluster {
   readonly lost: Envelope[] = [];
   readonly replies: { readonly replica: ReplicaId; readonly id: number; readonly reply: Reply }[] =
     [];
-  readonly notes: { readonly replica: ReplicaId; readonly note: RaftNote }[] = [];
+  readonly notes: { readonly replica: ReplicaId; readonly note: RaftNote | CallNote }[] = [];
   readonly transcript: string[] = [];
   readonly invariants = new RaftInvariants();
   private groups: readonly (readonly ReplicaId[])[] | null = null;

@@ -60,6 +60,7 @@ export function learn(
   out: Out<RaftTypes>,
 ): void {
   const { breakers } = door;
-  const next = answer === 'silent' ? silent(breakers, service, breaker, now) : heard(breakers, service);
+  const next =
+    answer === 'silent' ? silent(breakers, service, breaker, now) : heard(breakers, service);
   setBreakers(door, next, [service], out);
 }

@@ -1,0 +1,21 @@
+import { ChunkedList } from '../history/chunked-list.ts';
+import type { Observer } from '../kernel/ports.ts';
+import type { Micros } from '../model.ts';
+import type { NoteRecord } from './simulation.ts';
+
+/** Collects what replicas say about their own acts. */
+export class Notes implements Observer {
+  readonly records: ChunkedList<NoteRecord>;
+
+  constructor(records = new ChunkedList<NoteRecord>()) {
+    this.records = records;
+  }
+
+  noted(time: Micros, slot: number, note: { readonly kind: string }): void {
+    this.records.push({ time, slot, note });
+  }
+
+  clone(): Notes {
+    return new Notes(this.records.clone());
+  }
+}
