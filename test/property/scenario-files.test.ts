@@ -223,7 +223,8 @@ describe('times with a unit', () => {
 
   test('wherever micros stand, they are the same scenario', () => {
     let times = 0;
-    for (const scenario of [...BUILT_IN, RICH]) {
+    // The whole file is read for each of its numbers: crowds only repeat the same fields.
+    for (const scenario of [...BUILT_IN.filter(({ clients }) => clients.length < 50), RICH]) {
       const again = (value: unknown, path: readonly string[]): void => {
         if (typeof value === 'object' && value !== null) {
           for (const [name, part] of Object.entries(value)) again(part, [...path, name]);

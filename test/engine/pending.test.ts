@@ -1,0 +1,269 @@
+/** How a Pending payment ends: phones that ask again, circuit breakers, limits, and the books at every moment. */
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import {
+  CHECKS,
+  ENGINE_REVISION,
+  blockOf,
+  createSimulation,
+  parseScenario,
+  resolveScenario,
+} from '../../src/engine/index.ts';
+import type { Intervention, Run, Scenario, Setting, Simulation } from '../../src/engine/index.ts';
+import { moneyIn, openIn, paymentsIn } from '../../src/engine/scenario/money.ts';
+import { PAYMENT_PROMISES } from '../../src/engine/swarm/raft/payment-promises.ts';
+import type { Knobs, Seen } from '../../src/engine/swarm/promise.ts';
+import { ANSWERS_LOST, upi, upiEvening } from '../../src/engine/systems/upi/scenario.ts';
+
+const SECOND = 1_000_000;
+const s = (seconds: number): number => Math.round(seconds * SECOND);
+const LINE = ['bank-bengaluru-line'];
+const ADDRESS = {
+  meera: 'bank-mumbai:meera',
+  kabir: 'bank-delhi:kabir',
+  divya: 'bank-bengaluru:divya',
+};
+type Friend = keyof typeof ADDRESS;
+
+const pay = (at: number, client: Friend = 'meera', to: Friend = 'divya'): Intervention => ({
+  kind: 'invoke',
+  at: s(at),
+  client,
+  act: {
+    kind: 'change',
+    key: ADDRESS[client],
+    change: { kind: 'act', name: 'pay-to', fields: { to: ADDRESS[to], amount: 300 } },
+  },
+});
+const cut = (at: number, fibres = LINE): Intervention => ({ kind: 'cut', at: s(at), fibres });
+const heal = (at: number, fibres = LINE): Intervention => ({ kind: 'heal', at: s(at), fibres });
+
+const within = (path: string, values: object): Setting[] =>
+  Object.entries(values).map(([name, value]: [string, number]) => ({
+    path: `services.${path}.${name}`,
+    value,
+  }));
+
+const runOf = (
+  interventions: Intervention[],
+  settings: Setting[] = [],
+  scenario: Scenario = upi,
+): Run => ({ scenario, settings, seed: 5, interventions, engineRevision: ENGINE_REVISION });
+
+const begun = (...run: Parameters<typeof runOf>): Simulation =>
+  createSimulation(runOf(...run), { measured: false, notes: true });
+
+function at(simulation: Simulation, seconds: number) {
+  simulation.runUntil(s(seconds));
+  return simulation.flows!.payments()!;
+}
+
+const { checks: _, ...unasked } = upi.services['switch']!;
+const withoutChecks: Scenario = { ...upi, services: { ...upi.services, switch: unasked } };
+
+describe('a phone that says Pending', () => {
+  test('learns that the money is taken, and how it ended only after the switch knows', () => {
+    const run = begun([cut(2), pay(3), heal(30)]);
+    expect(at(run, 18.5).phones['meera']).toMatchObject({
+      outcome: 'unknown',
+      learned: { last: null, nextAt: s(19) },
+    });
+    expect(at(run, 20).phones['meera']).toMatchObject({
+      learned: { checks: 1, last: { stage: 'deemed' }, told: null, nextAt: s(21) },
+      posted: { taken: true, given: false },
+    });
+    // The switch asks again 41 s after the tap, the phone after 46.
+    const known = at(run, 46).phones['meera']!;
+    expect(known).toMatchObject({ stage: 'paid', learned: { told: null, nextAt: s(49) } });
+    expect(Math.floor(known.knownAt! / SECOND)).toBe(44);
+    expect(known.way.map(({ act, attempts }) => [act, attempts])).toEqual([
+      ['take', 1],
+      ['give', 4],
+    ]);
+    const { phones, tally } = at(run, 60);
+    expect(phones['meera']!.learned).toMatchObject({ told: 'ok', checks: 5, nextAt: null });
+    expect(tally).toMatchObject({ werePending: 1, pending: 0, paidLate: 1, returnedLate: 0 });
+    expect(run.history).toHaveLength(1);
+  });
+
+  test('by the rule asks 90, 180 and 360 s after the tap, and no more', () => {
+    const run = begun([cut(2), pay(3)], within('switch.checks', CHECKS.rule));
+    const next = [20, 94, 184, 364].map((time) => at(run, time).phones['meera']!.learned!.nextAt);
+    expect(next).toEqual([s(93), s(183), s(363), null]);
+  });
+
+  test('calls off what never came to the switch, so that it is not paid when it comes', () => {
+    const [hold, release] = [
+      { kind: 'message', at: s(3.0005), deed: 'hold' },
+      { kind: 'message', at: s(30), deed: 'release' },
+    ] as const;
+    const message = { class: 'request', serves: { client: 'meera', operation: 0 } } as const;
+    const run = begun([pay(3), { ...hold, message }, { ...release, message }]);
+    expect(at(run, 25).phones['meera']!.learned).toMatchObject({ told: 'returned' });
+    const late = at(run, 40);
+    expect(late.phones['meera']).toMatchObject({ stage: 'dropped', way: [] });
+    expect(moneyIn(run)!.change(ADDRESS.meera)).toBe(0);
+  });
+
+  test('that has no checks of its own learns when its owner asks', () => {
+    const status: Intervention = {
+      kind: 'invoke',
+      at: s(50),
+      client: 'meera',
+      act: { kind: 'check', key: ADDRESS.meera },
+    };
+    const run = begun([cut(2), pay(3), heal(20), status], [], withoutChecks);
+    expect(at(run, 49).tally.pending).toBe(1);
+    expect(at(run, 51).tally.pending).toBe(0);
+  });
+
+  test('goes on alike in a copy of the run', () => {
+    const run = begun([cut(2), pay(3), heal(30)]);
+    run.runUntil(s(20));
+    const copy = run.clone();
+    expect(at(copy, 60)).toEqual(at(run, 60));
+    expect(copy.traceHash()).toBe(run.traceHash());
+  });
+});
+
+test('a circuit breaker opens, lets one try, opens again, and closes with the first answer', () => {
+  const acts = [cut(2), pay(3), pay(10, 'kabir'), pay(11, 'kabir', 'meera'), pay(15, 'kabir')];
+  const settings = within('switch.raft.breaker', { after: 1, pause: s(5) });
+  const run = begun([...acts, heal(22), pay(40, 'kabir')], settings);
+  const states = [8, 10.5, 15.5, 21.5, 41].map((time) => at(run, time).banks.at(-1)!.breaker);
+  expect(states).toEqual(['closed', 'open', 'half-open', 'open', 'closed']);
+  const [, turnedAway, elsewhere] = run.history;
+  expect(turnedAway).toMatchObject({ outcome: 'failed', why: 'breaker-open' });
+  expect(moneyIn(run)!.posted(turnedAway!.id).taken).toBe(false);
+  expect(elsewhere!.outcome).toBe('ok');
+  const noted = run.notes.flatMap(({ note }) => (note.kind === 'breaker' ? [note['state']] : []));
+  expect(noted).toEqual(['open', 'half-open', 'open', 'closed']);
+});
+
+test('under the same retry storm more bystanders are answered with a circuit breaker', () => {
+  const [without, guarded] = ['storm', 'storm-breaker'].map((value) => {
+    const { bank, asked, answered } = at(begun([], [{ path: 'strategy', value }], upiEvening), 110)
+      .tally.bystanders!;
+    expect(bank).toBe('bank-bengaluru');
+    return answered / asked;
+  });
+  expect(guarded).toBeGreaterThan(without! + 0.1);
+});
+
+describe('a bank that does one posting a second', () => {
+  const slow = within('bank-bengaluru.raft', { capacity: 1 });
+  const both = [pay(3), pay(3.3, 'kabir')];
+
+  test('declines the second, whose money was taken and is given back', () => {
+    const run = begun(both, slow);
+    expect(at(run, 6).phones['kabir']).toMatchObject({ why: 'returned', stage: 'returned' });
+    expect(run.flows!.way(run.history[1]!.id).map(({ act }) => act)).toEqual([
+      'take',
+      'give',
+      'undo',
+    ]);
+    expect(moneyIn(run)!.change(ADDRESS.divya)).toBe(300);
+  });
+
+  test('is not asked for it where the switch has a limit', () => {
+    const run = begun(both, [...slow, ...within('switch.raft.limits', { 'bank-bengaluru': 1 })]);
+    expect(at(run, 6).phones['kabir']).toMatchObject({ why: 'overload', stage: null, way: [] });
+  });
+
+  test('does not tell its own customer that she has too little', () => {
+    const run = begun([pay(3), pay(3.4, 'divya', 'kabir')], slow);
+    expect(at(run, 6).phones['divya']).toMatchObject({ why: 'returned', stage: 'dropped' });
+  });
+});
+
+const trouble = fc
+  .tuple(fc.integer({ min: 2000, max: 14_000 }), fc.nat(), fc.nat(2))
+  .map(([ms, which, kind]): Intervention[] => {
+    const [from, to] = [ms * 1000, s(22)];
+    const host = upi.hosts[which % upi.hosts.length]!.id;
+    const fibres = [upi.fibres[which % upi.fibres.length]!.id];
+    const { pairs } = blockOf(upi, ANSWERS_LOST);
+    return [
+      [
+        { kind: 'crash', at: from, host },
+        { kind: 'restart', at: from + s(2), host },
+      ],
+      [
+        { kind: 'cut', at: from, fibres },
+        { kind: 'heal', at: to, fibres },
+      ],
+      [
+        { kind: 'block', at: from, pairs },
+        { kind: 'unblock', at: to, pairs },
+      ],
+    ][kind] as Intervention[];
+  });
+
+test('whatever breaks, accounts and what is on its way add up at every moment', () => {
+  const flow = fc.constantFrom('payments', 'saga', 'two-phase');
+  const friends = Object.keys(ADDRESS) as Friend[];
+  const pays = [3, 5, 7, 9, 11, 13].map((time, i) =>
+    pay(time, friends[i % 3], friends[(i + 1) % 3]),
+  );
+  fc.assert(
+    fc.property(flow, fc.array(trouble, { minLength: 2, maxLength: 6 }), (kind, troubles) => {
+      const acts = [...pays, ...troubles.flat()].toSorted((a, b) => a.at - b.at);
+      const run = begun(acts, [{ path: 'services.switch.keys.bank-.kind', value: kind }]);
+      for (let now = s(1); now <= s(60); now += s(0.05)) {
+        run.runUntil(now);
+        expect(moneyIn(run)?.made ?? 0).toBe(0);
+      }
+      expect(moneyIn(run)).toMatchObject({ onTheWay: 0, made: 0 });
+      expect(openIn(run)).toEqual([]);
+    }),
+    { numRuns: process.env['PROVE'] ? 300 : 6 },
+  );
+});
+
+describe('the promises of the swarm reject', () => {
+  const broken = (simulation: Simulation): string[] => {
+    simulation.runUntil(upi.duration);
+    const [seen, knobs] = [{ simulation } as Seen, { scenario: upi } as Knobs];
+    return PAYMENT_PROMISES.filter(({ kept }) => !kept(seen, knobs)).map(({ name }) => name);
+  };
+
+  test('nothing of a payment that was Pending and has ended', () => {
+    expect(broken(begun([cut(2), pay(3), heal(20)]))).toEqual([]);
+  });
+
+  test('a phone that never asks', () => {
+    const run = begun([cut(2), pay(3), heal(20)], [], withoutChecks);
+    expect(broken(run)).toEqual(['no-pending-left']);
+  });
+
+  test('a payment that was given, and returned as well', () => {
+    const { pairs } = blockOf(upi, ANSWERS_LOST);
+    const run = begun(
+      [{ kind: 'block', at: s(2), pairs }, pay(3)],
+      [{ path: 'strategy', value: 'hasty' }],
+    );
+    expect(broken(run)).toEqual(['no-rupee-made-or-gone', 'paid-once-or-not-at-all']);
+    expect(paymentsIn(run)).toMatchObject([{ stage: 'returned' }]);
+  });
+});
+
+test('payees may be named by the beginning of their addresses, but not by one that nobody has', () => {
+  const resolved = resolveScenario(runOf([], [], upiEvening));
+  const payees = resolved.ok ? resolved.value.clients[3]!.workload!.payees! : [];
+  expect([payees.length, payees[0], payees.at(-1)]).toEqual([
+    160,
+    'bank-delhi:delhi-1',
+    'bank-bengaluru:bengaluru-80',
+  ]);
+  const wrong = structuredClone(upiEvening);
+  wrong.clients[3]!.workload!.payees = ['bank-pune:'];
+  expect(parseScenario(wrong)).toMatchObject({ problem: { path: 'clients.3.workload.payees.0' } });
+});
+
+test('a file from before phones asked again runs as it did', () => {
+  const { checks: __, ...before } = upiEvening.services['switch']!;
+  const scenario = { ...upiEvening, services: { ...upiEvening.services, switch: before } };
+  const run = createSimulation({ ...runOf([], [], scenario), seed: 1 }, { measured: false });
+  run.runUntil(scenario.duration);
+  expect(run.traceHash()).toBe('f40233c5859cee80');
+});

@@ -1,0 +1,161 @@
+/** The page of a switch between banks, on the real engine. */
+import { fireEvent, screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, it, vi } from 'vitest';
+import { SYSTEMS, createSimulation, resolveScenario } from '../../src/engine/index.ts';
+import type { Run } from '../../src/engine/index.ts';
+import { changesTo, setupOf } from '../../src/store/run/payment-settings.ts';
+import { tuned } from '../../src/store/run/tuning.ts';
+import type { Language } from '../../src/store/state/state.ts';
+import { SYSTEM_WORDS } from '../../src/words/all-systems.ts';
+import { loadPayments } from '../../src/words/load-payments.ts';
+import { openHouse } from './house.tsx';
+import type { House } from './house.tsx';
+
+vi.setConfig({ testTimeout: 120_000 });
+const SOON = { timeout: 60_000 };
+const SECOND = 1_000_000;
+
+async function openUpi(language: Language = 'en'): Promise<House> {
+  const house = await openHouse({ free: true, language });
+  const { actions } = house.theatre.app;
+  actions.openStage('upi');
+  house.until(({ scenario, replaying }) => scenario.name === 'upi' && replaying === null);
+  actions.setSpeed(10);
+  actions.play(true);
+  house.until(({ playhead }) => playhead > 2 * SECOND);
+  await screen.findByRole('region', { name: (await loadPayments(language)).way.title }, SOON);
+  return house;
+}
+
+const press = (key: string) => fireEvent.keyDown(document.body, { key });
+const phone = () => screen.getByRole('region', { name: /^Meera’s phone/ });
+const way = () => screen.getByRole('region', { name: 'What the phone cannot see' });
+const board = () => screen.getByRole('region', { name: 'Verdict' });
+const caption = (): string => document.querySelector('p.caption')?.textContent ?? '';
+const followed = ({ slice }: ReturnType<House['state']>) => slice.payments?.phones['meera'];
+
+it('by keys alone: a payment is Pending, the phone knows less than the switch, and it ends as paid', async () => {
+  const house = await openUpi();
+  press('1');
+  house.until(({ slice }) => slice.groups.length > 1);
+  expect(caption()).toBe('Bengaluru bank is cut off. The others go on.');
+  press('q');
+  house.until((state) => followed(state)?.learned?.last != null);
+  expect(phone()).toHaveTextContent(
+    /Pending · ₹300 to Divya Taken from you\. Not yet confirmed to Divya\. Next check in \d+\ss\./,
+  );
+  expect(way()).toHaveTextContent(/has taken ₹300.*no answer; again in.*has given nothing/);
+  expect(board()).toHaveTextContent(/No rupee made or gone\.₹14,700 on accounts, ₹300 on its way/);
+  house.until((state) => followed(state)!.way[1]!.attempts === 3);
+  press('0');
+  house.until((state) => followed(state)?.stage === 'paid');
+  expect(way()).toHaveTextContent(/knows since 4\d\.\d\ss: paid.*has given ₹300/);
+  expect(phone()).toHaveTextContent('Pending');
+  expect(caption()).toBe('The switch knows how it ended. The phone has yet to ask.');
+  house.until((state) => followed(state)?.learned?.told === 'ok');
+  expect(phone()).toHaveTextContent(/Paid after 46\.\d\ss/);
+});
+
+it('refunding at once makes money where only the answers are lost, and another flow ends that', async () => {
+  const user = userEvent.setup();
+  const house = await openUpi();
+  press('2');
+  house.until(({ slice }) => slice.faults.blocked.length > 0);
+  expect(caption()).toBe('Bengaluru bank hears everybody, and nobody hears it.');
+  await user.click(screen.getByRole('button', { name: 'Meera: Pay Divya ₹300' }));
+  house.until((state) => followed(state)?.stage === 'deemed');
+  await user.click(screen.getByRole('button', { name: 'Checks, circuit breaker' }));
+  const panel = await screen.findByRole('dialog', { name: 'Where the money is' }, SOON);
+  expect(within(panel).getByRole('row', { name: /Bengaluru bank: give ₹300/ })).toHaveTextContent(
+    'none yet',
+  );
+  await user.click(within(panel).getByRole('checkbox', { name: /^Refund at once/ }));
+  await waitFor(() => expect(house.state().run.settings).toHaveLength(1), SOON);
+  house.until(({ slice }) => slice.payments?.money?.made === 300);
+  await user.keyboard('{Escape}');
+  expect(board()).toHaveTextContent('₹300 came from nowhere.');
+  await user.click(screen.getByRole('radio', { name: /^Cancel first/ }));
+  house.until((state) => followed(state)?.stage === 'cancelling');
+  expect(board()).toHaveTextContent('No rupee made or gone.');
+});
+
+it('shows the circuit breaker beside the phone, and tells the phone that nothing was taken', async () => {
+  const house = await openUpi();
+  const { actions } = house.theatre.app;
+  const breaker = { after: 1, pause: 30 * SECOND };
+  actions.tune(
+    Object.entries(breaker).map(([name, value]) => ({
+      path: `services.switch.raft.breaker.${name}`,
+      value,
+    })),
+  );
+  await waitFor(() => expect(house.state().run.settings).toHaveLength(2), SOON);
+  const becomes = (state: string) => {
+    house.until(({ slice }) => slice.payments?.banks.at(-1)?.breaker === state);
+    expect(phone()).toHaveTextContent(`Circuit breaker ${state}:`);
+  };
+  becomes('closed');
+  press('1');
+  house.until(({ slice }) => slice.groups.length > 1);
+  press('q');
+  becomes('open');
+  house.until((state) => followed(state)?.outcome === 'unknown');
+  press('q');
+  house.until((state) => followed(state)?.outcome === 'failed');
+  expect(phone()).toHaveTextContent(/Failed.*Nothing was taken\. A bank is silent.*Pending: 1\./);
+  becomes('half-open');
+  press('0');
+  becomes('closed');
+});
+
+it.each(['hi-Latn', 'hi'] as const)('says a payment in %s', async (language) => {
+  const house = await openUpi(language);
+  press('q');
+  house.until((state) => followed(state)?.outcome === 'ok');
+  const { way: says } = await loadPayments(language);
+  const text = screen.getByRole('region', { name: says.title }).textContent;
+  expect(text).toContain(says.gave({ amount: 300 }));
+  expect(text).not.toMatch(/bank-|undefined/);
+});
+
+it('takes back one part of a strategy, and keeps the others', () => {
+  const settings = [{ path: 'strategy', value: 'storm-breaker' }];
+  const run: Run = { scenario: 'upi', settings, seed: 1, interventions: [], engineRevision: 4 };
+  const scenarioOf = (of: Run) => {
+    const resolved = resolveScenario(of);
+    if (!resolved.ok) throw new Error(resolved.problem.path);
+    return resolved.value;
+  };
+  const changes = changesTo({ run, scenario: scenarioOf(run) }, { breaker: false });
+  expect(setupOf(scenarioOf(tuned({ run, parked: [] }, changes).run))).toMatchObject({
+    checks: 'storm',
+    breaker: false,
+  });
+});
+
+/** What each try of the small stage must come to. */
+const CAME: Readonly<Record<string, RegExp>> = {
+  way: /^It took \d+\sms\. Meera has ₹4,700, Divya ₹5,300\.$/,
+  pending: /^It ended after 22\.\d\ss.*Meera has ₹4,700, Divya ₹5,300\.$/,
+  returned: /not paid, after 22\.\d\ss\. Meera has ₹5,000, Divya ₹5,000\.$/,
+  hasty: /^Meera has ₹5,000, Divya ₹5,300\. ₹300 came from nowhere\./,
+  'two-phase': /^A clear no after 6\.\d\ss.*Divya ₹5,000\.$/,
+};
+const small = SYSTEMS.find(({ scenario }) => scenario.name === 'upi')!;
+
+it.each(small.tries)('the try $id comes to what is said of it', async ({ id }) => {
+  const house = await openUpi();
+  const { title, came } = SYSTEM_WORDS['upi']!.en.gallery!.tries[id]!;
+  house.theatre.app.actions.openPanel('system');
+  fireEvent.click(await screen.findByRole('button', { name: `Show me: ${title}` }, SOON));
+  await waitFor(() => {
+    house.settle();
+    expect(house.state().run.interventions.length).toBeGreaterThan(0);
+  }, SOON);
+  house.until(({ panel }) => panel === 'system');
+  const { run, playhead } = house.state();
+  const simulation = createSimulation(run);
+  simulation.runUntil(playhead);
+  expect(came!(small.told(simulation))).toMatch(CAME[id]!);
+});
