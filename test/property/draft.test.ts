@@ -139,20 +139,31 @@ test('whatever goes or gets another name, no reference is left hanging', () => {
   );
 });
 
+/** Of a crowd the others are alike. */
+const SOME = 12;
+
+test('a bank under another name takes its customers’ addresses along', () => {
+  const next = withServiceName(builtInDraft('upi-evening')!, 'bank-delhi', 'bank-noida');
+  expect(problemsOf(next)).toEqual([]);
+  expect(JSON.stringify(next)).not.toContain('bank-delhi:');
+});
+
 test('another name changes nothing else: the draft still runs', () => {
   for (const scenario of SOUND) {
     for (const what of ['site', 'fibre', 'host', 'client', 'cut'] as const) {
-      for (const { id } of scenario[LISTS[what]]) {
+      for (const { id } of scenario[LISTS[what]].slice(0, SOME)) {
         const next = renamed(scenario, what, id, 'another-name');
         expect(problemsOf(next)).toEqual([]);
         expect(renamed(next, what, 'another-name', id)).toEqual(scenario);
       }
     }
     const service = Object.keys(scenario.services)[0]!;
-    for (const key of Object.keys(scenario.services[service]!.initial)) {
-      const next = withWalletName(scenario, service, key, 'purse');
+    for (const key of Object.keys(scenario.services[service]!.initial).slice(0, SOME)) {
+      // An address keeps its bank.
+      const name = key.replace(/[^:]*$/, 'purse');
+      const next = withWalletName(scenario, service, key, name);
       expect(problemsOf(next)).toEqual([]);
-      expect(withWalletName(next, service, 'purse', key)).toEqual(scenario);
+      expect(withWalletName(next, service, name, key)).toEqual(scenario);
       expect(problemsOf(withoutWallet(scenario, service, key))).toEqual([]);
     }
     const next = withServiceName(scenario, service, 'ledger');

@@ -21,7 +21,8 @@ it('every kind of fault and act begins as one that can run, wherever there is wh
       const next = newAct(scenario, kind, 1_000_000);
       const needsPhone = ['move', 'invoke', 'message'].includes(kind);
       if (!next) {
-        expect(needsPhone && scenario.clients.length === 0).toBe(true);
+        const hasOneRule = kind === 'switch' && scenario.name.startsWith('upi');
+        expect(hasOneRule || (needsPhone && scenario.clients.length === 0)).toBe(true);
         continue;
       }
       const timeline = [...scenario.timeline, next];

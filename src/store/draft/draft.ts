@@ -88,11 +88,12 @@ export async function readDraft(file: TextFile): Promise<ReadDraft> {
   return { ok: false, notice: { key: 'file', parameters: { kind: 'damaged', field: '' } } };
 }
 
-/** Places that the built-in stages know; a rack of a city is none. */
+/** Places that the built-in stages know; a rack of a city is none, nor is a bank beside it. */
 export function knownPlaces(): readonly Site[] {
   const places = new Map<string, Site>();
   for (const { sites } of BUILT_IN) {
-    for (const site of sites) if (!/-\d$/.test(site.id)) places.set(site.id, site);
+    for (const site of sites)
+      if (!/-\d$|^bank-/.test(site.id)) places.set(site.id, { ...places.get(site.id), ...site });
   }
   return [...places.values()];
 }

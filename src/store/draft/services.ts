@@ -12,7 +12,10 @@ import type {
   Workload,
 } from '../../engine/index.ts';
 import { follower } from './edits.ts';
+import { keepersOf, withPayees } from './addresses.ts';
 import { groupAmong, strategiesNaming, strategiesOfKey } from './strategies.ts';
+
+export { needsLog } from '../../engine/index.ts';
 
 export type ActForm = ReturnType<typeof actsOf>[number];
 type OwnAct = Extract<Extract<Act, { kind: 'change' }>['change'], { kind: 'act' }>;
@@ -145,6 +148,12 @@ export function withHosts(draft: Scenario, id: string, hosts: readonly string[])
 
 /** A wallet under another name, for all who use it, too. */
 export function withWalletName(draft: Scenario, id: string, from: string, to: string): Scenario {
+  const keepers = keepersOf(draft, id, from);
+  const paid = keepers.length > 1 ? withPayees(draft, (key) => (key === from ? to : key)) : draft;
+  return keepers.reduce((next, one) => withKeyName(next, one, from, to), paid);
+}
+
+function withKeyName(draft: Scenario, id: string, from: string, to: string): Scenario {
   const settings = draft.services[id];
   if (!settings) return draft;
   const now = (key: string): string => (key === from ? to : key);
@@ -208,7 +217,13 @@ function renamedKey<T>(record: Readonly<Record<string, T>>, from: string, to: st
   );
 }
 
-export function withServiceName(draft: Scenario, from: string, to: string): Scenario {
+/** The addresses of a bank's customers go with its name. */
+export function withServiceName(before: Scenario, from: string, to: string): Scenario {
+  const now = (key: string): string =>
+    key.startsWith(`${from}:`) ? to + key.slice(from.length) : key;
+  const draft = Object.keys(before.services[from]?.initial ?? {})
+    .filter((key) => keepersOf(before, from, key).length > 1)
+    .reduce((next, key) => withWalletName(next, from, key, now(key)), withPayees(before, now));
   const { crowd, shown } = draft;
   return {
     ...strategiesNaming(draft, 'services', (id) => (id === from ? to : id)),

@@ -1,4 +1,5 @@
 /** What a fault or an act of a kind begins as: about the first that can be meant. */
+import { needsLog, ownActsOf } from '../../../store/draft/services.ts';
 import type { Intervention, Scenario } from '../../../engine/index.ts';
 import { setPath } from '../../../store/draft/draft.ts';
 import { CHANGES, keptBy } from '../../../store/run/looked.ts';
@@ -80,7 +81,7 @@ export function newAct(draft: Scenario, kind: ActKind, at: number): Intervention
       return service ? { kind, at, service: service[0], hosts: [...service[1].hosts] } : null;
     }
     case 'switch': {
-      const [service] = Object.entries(draft.services);
+      const service = Object.entries(draft.services).find(([, one]) => !needsLog(one));
       if (!service) return null;
       const [id, { mode }] = service;
       return { kind, at, service: id, mode: ruleOf(mode).numbers === 'fixed' ? 'cp' : 'ap' };
@@ -112,7 +113,7 @@ function newClientAct(
   const key = phone.key ?? Object.keys(service.initial)[0];
   if (key === undefined) return null;
   // What has acts of its own is looked at first.
-  const change = CHANGES[keptBy(service, key)];
+  const change = ownActsOf(service, key).length === 0 && CHANGES[keptBy(service, key)];
   const act = change
     ? { kind: 'change' as const, key, change: { kind: change, amount: 100 } }
     : { kind: 'check' as const, key };
