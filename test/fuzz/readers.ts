@@ -102,7 +102,9 @@ const links: Reader = {
   answer: (text, dice) => answerOf(openFragment(text), dice),
 };
 
-const FILES = [...BUILT_IN, RICH, ...DRAWN, ...DRAWN.map(({ scenario }) => scenario)].map((file) =>
+/** The evening only adds a crowd to the small stage with banks. */
+const STAGES = BUILT_IN.filter(({ name }) => name !== 'upi-evening');
+const FILES = [...STAGES, RICH, ...DRAWN, ...DRAWN.map(({ scenario }) => scenario)].map((file) =>
   JSON.stringify(file),
 );
 

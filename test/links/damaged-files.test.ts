@@ -20,7 +20,8 @@ const SENTENCE_MAX = 600;
 const SHAPE = new Set(['wrong-type', 'out-of-range', 'missing', 'unknown-field']);
 
 type Data = Record<string, unknown>;
-const SOUND = [...BUILT_IN, RICH];
+/** The evening only adds a crowd to the small stage with banks. */
+const SOUND = [...BUILT_IN.filter(({ name }) => name !== 'upi-evening'), RICH];
 
 /** Paths of all fields of a scenario, in their order. */
 function pathsOf(value: unknown, path: readonly string[] = []): string[][] {

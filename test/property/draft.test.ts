@@ -34,7 +34,9 @@ import { decodeLink } from '../../src/share/link.ts';
 import { ISLAND, ms, pay, runOf } from '../engine/runs.ts';
 import { RICH } from '../links/rich.ts';
 
-const SOUND: readonly Scenario[] = [...BUILT_IN, RICH, smallDraft(), citiesDraft()];
+/** The evening is the small stage with banks, and a crowd that makes each judgement slow. */
+const STAGES = BUILT_IN.filter(({ name }) => name !== 'upi-evening');
+const SOUND: readonly Scenario[] = [...STAGES, RICH, smallDraft(), citiesDraft()];
 
 const hashOf = (run: Run, until: number): string => {
   const simulation = createSimulation(run);

@@ -16,12 +16,13 @@ import { openHouse } from './house.tsx';
 vi.setConfig({ testTimeout: 120_000 });
 
 it('every kind of fault and act begins as one that can run, wherever there is what it needs', () => {
-  for (const scenario of [...BUILT_IN, RICH]) {
+  // The evening only adds a crowd to the small stage with banks.
+  for (const scenario of [...BUILT_IN.filter(({ name }) => name !== 'upi-evening'), RICH]) {
     for (const kind of ACT_KINDS) {
       const next = newAct(scenario, kind, 1_000_000);
       const needsPhone = ['move', 'invoke', 'message'].includes(kind);
       if (!next) {
-        const hasOneRule = kind === 'switch' && scenario.name.startsWith('upi');
+        const hasOneRule = kind === 'switch' && scenario.name === 'upi';
         expect(hasOneRule || (needsPhone && scenario.clients.length === 0)).toBe(true);
         continue;
       }

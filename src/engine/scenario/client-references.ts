@@ -1,20 +1,22 @@
 /** Clients and the crowd: their places, hosts and keys exist, and they ask no more than we simulate. */
 import { contradiction, ordered, unknown } from '../format/checks.ts';
-import { payeesNamed } from './payees.ts';
+import { payeesIn } from './payees.ts';
+import type { PayeesNamed } from './payees.ts';
 import type { Refused } from '../format/checks.ts';
 import { checkLatency } from '../format/latency.ts';
 import { LIMITS } from '../format/limits.ts';
 import { refused } from '../format/problem.ts';
-import { checkWorkload, payeesOf } from './acts.ts';
+import { checkWorkload } from './acts.ts';
 import { crowdService, crowdWallet, walletCount } from './crowd.ts';
 import type { Names } from './names.ts';
 import type { ClientSettings, Crowd, Scenario, ServiceSettings, Workload } from './types.ts';
 
 export function checkClients(scenario: Scenario, names: Names): Refused | null {
   let operations = 0;
+  const named = payeesIn(scenario);
   for (const [index, client] of scenario.clients.entries()) {
     const path = `clients.${index}`;
-    const problem = checkClient(scenario, names, client, path);
+    const problem = checkClient(scenario, names, client, path, named);
     if (problem) return problem;
     const schedule = scheduleOf(scenario, client);
     if (schedule === undefined) continue;
@@ -41,6 +43,7 @@ function checkClient(
   names: Names,
   client: ClientSettings,
   path: string,
+  named: PayeesNamed,
 ): Refused | null {
   if (!names.sites.has(client.site)) return unknown('site', client.site, `${path}.site`);
   if ((client.lon === undefined) !== (client.lat === undefined)) {
@@ -63,8 +66,7 @@ function checkClient(
   if (stranger >= 0) {
     return unknown('key', workload.keys[stranger]!, `${path}.workload.keys.${stranger}`);
   }
-  const known = workload.payees ? payeesOf(service) : [];
-  const payee = workload.payees?.findIndex((key) => payeesNamed(known, key).length === 0) ?? -1;
+  const payee = workload.payees?.findIndex((key) => named(client.service, key).length === 0) ?? -1;
   if (payee >= 0) {
     return unknown('key', workload.payees![payee]!, `${path}.workload.payees.${payee}`);
   }

@@ -17,7 +17,6 @@ interface Bank {
 }
 
 const naming: Naming = {
-  cities: { hyderabad: 'Hyderabad', chennai: 'Chennai' },
   bank: (city) => `${city} bank`,
   switchAt: (city) => `Switch, ${city}`,
   customer: (city, n) => `${city} customer ${n}`,

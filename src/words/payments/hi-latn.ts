@@ -5,7 +5,6 @@ import type { PaymentMessages } from './en.ts';
 
 export const hiLatn: PaymentMessages = {
   naming: {
-    cities: { hyderabad: 'Hyderabad', chennai: 'Chennai' },
     bank: (city) => `${city} bank`,
     switchAt: (city) => `Switch, ${city}`,
     customer: (city, n) => `${city} customer ${n}`,

@@ -5,7 +5,6 @@ import type { PaymentMessages } from './en.ts';
 
 export const hi: PaymentMessages = {
   naming: {
-    cities: { hyderabad: 'हैदराबाद', chennai: 'चेन्नई' },
     bank: (city) => `${city} बैंक`,
     switchAt: (city) => `स्विच, ${city}`,
     customer: (city, n) => `${city} ग्राहक ${n}`,

@@ -3,8 +3,6 @@ import type { Messages } from '../en.ts';
 import type { Partly } from '../kept/page/partly.ts';
 
 export interface Naming {
-  /** Those that the page's own catalogue may lack. */
-  readonly cities: Readonly<Record<string, string>>;
   readonly bank: (city: string) => string;
   readonly switchAt: (city: string) => string;
   readonly customer: (city: string, n: number) => string;
@@ -26,14 +24,15 @@ const CUSTOMERS = 80;
 const upTo = (n: number): number[] => Array.from({ length: n }, (_, i) => i + 1);
 const table = (entries: readonly (readonly [string, string])[]) => Object.fromEntries(entries);
 
-export function namesBy(naming: Naming, known: Messages['places']): Partly<Messages> {
-  const cities: Readonly<Record<string, string>> = { ...known, ...naming.cities };
+export function namesBy(
+  naming: Naming,
+  cities: Readonly<Record<string, string>>,
+): Partly<Messages> {
   const city = (id: string): string => cities[id]!;
   const bank = (id: string): string => naming.bank(city(id));
   const groups = { 'bank-bengaluru': bank('bengaluru'), 'all-others': naming.others };
   return {
     places: table([
-      ...Object.entries(naming.cities),
       ...BANKS.map((id) => [`bank-${id}`, bank(id)] as const),
       ...BANKS.flatMap((id) =>
         upTo(3).map((n) => [`bank-${id}-${n}`, `${bank(id)} ${n}`] as const),

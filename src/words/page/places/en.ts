@@ -29,6 +29,8 @@ export const en = {
     mumbai: 'Mumbai',
     delhi: 'Delhi',
     bengaluru: 'Bengaluru',
+    hyderabad: 'Hyderabad',
+    chennai: 'Chennai',
     indore: 'Indore',
     'mumbai-1': 'Mumbai 1',
     'mumbai-2': 'Mumbai 2',

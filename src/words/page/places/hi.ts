@@ -29,6 +29,8 @@ export const hi: PlaceMessages = {
     mumbai: 'मुंबई',
     delhi: 'दिल्ली',
     bengaluru: 'बेंगलुरु',
+    hyderabad: 'हैदराबाद',
+    chennai: 'चेन्नई',
     indore: 'इंदौर',
     'mumbai-1': 'मुंबई 1',
     'mumbai-2': 'मुंबई 2',
