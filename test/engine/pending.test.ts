@@ -1,5 +1,5 @@
 /** How a Pending payment ends: phones that ask again, circuit breakers, limits, and the books at every moment. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   CHECKS,

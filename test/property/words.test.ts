@@ -157,6 +157,17 @@ const PARAMETERS = {
   looks: 60,
   old: 9,
   lasted: MICROS,
+  asked: 4,
+  werePending: 2,
+  paidLate: 1,
+  returnedLate: 1,
+  lastKnownAt: MICROS,
+  turnedAway: 1,
+  medianMs: 250,
+  othersAnswered: 1,
+  meera: 4700,
+  divya: 5300,
+  took: MICROS,
 };
 
 type Leaf = string | ((parameters: typeof PARAMETERS) => string);
