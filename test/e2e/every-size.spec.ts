@@ -92,6 +92,27 @@ const LISTED: Run = runOf('ap', {
   })),
 });
 
+const paying = (at: number, client: string, key: string): Run['interventions'][number] => ({
+  kind: 'invoke',
+  at,
+  client,
+  act: {
+    kind: 'change',
+    key,
+    change: { kind: 'act', name: 'pay-to', fields: { to: 'bank-bengaluru:divya', amount: 300 } },
+  },
+});
+
+/** The longest that a phone says of a payment between banks, with a circuit breaker beside it. */
+const PENDING: Run = runOf('cp', {
+  scenario: 'upi',
+  settings: [{ path: 'strategy', value: 'breaker' }],
+  interventions: [
+    { kind: 'cut', at: 2_000_001, fibres: ['bank-bengaluru-line'] },
+    paying(3_000_001, 'meera', 'bank-mumbai:meera'),
+  ],
+});
+
 /** A page with one fault of each kind, and beside it the same done well. */
 const FAULTY = `
   <style>
@@ -187,6 +208,27 @@ test.describe('at every size', () => {
       await page.locator('.sight:visible').selectOption({ index: 2 });
       await expect(page.locator('.phone[data-client="meera"]')).toContainText('marigolds, 2 kg');
       found.push(...(await atEverySize(page, 'a long list')));
+      expect(found).toEqual([]);
+    });
+
+    test(`a Pending payment fits, in a room and side by side: ${language} @prove`, async ({
+      page,
+    }) => {
+      await speak(page, language, false);
+      await openRun(page, PENDING, 20_000_000);
+      await page.locator('.lent-play + button').click();
+      await expect(page.locator('.paying-slip .mark-pending')).toBeVisible();
+      const found = await atEverySize(page, 'Pending');
+      await openPanel(page, 'payments');
+      found.push(...(await atEverySize(page, 'where the money is')));
+      await openPanel(page, null);
+      await page.keyboard.press('s');
+      await expect(page.locator('.lane-end:visible')).toHaveCount(2);
+      found.push(...(await atEverySize(page, 'side by side')));
+      await page.keyboard.press('s');
+      await page.keyboard.press('PageDown');
+      await expect(page.locator('.room-leave')).toBeVisible();
+      found.push(...(await atEverySize(page, 'in a room')));
       expect(found).toEqual([]);
     });
 

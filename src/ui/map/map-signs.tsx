@@ -169,7 +169,7 @@ function Board({ box, sign, layout }: { box: SignBox; sign: SignModel; layout: M
         fontSize={box.nameSize}
       >
         {box.name}
-      </text>
+      </text>{' '}
       <path
         className="map-flap"
         d={`M${x} ${band}H${right}${corner}H${x + r}a${r} ${r} 0 0 1 ${-r} ${-r}Z`}
@@ -193,7 +193,7 @@ function Board({ box, sign, layout }: { box: SignBox; sign: SignModel; layout: M
         ) : (
           <Flap box={box} value={sign.value} faded={sign.lamp === 'crashed'} middle={middle} />
         )}
-      </g>
+      </g>{' '}
       {line > 0 && (
         <text
           className="map-flap-age"

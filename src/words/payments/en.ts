@@ -153,7 +153,7 @@ export const en = {
       pending: 'Phones that say Pending now',
     },
     banks: { title: 'Banks', bank: 'Bank', calls: 'Unanswered calls', breaker: 'Circuit breaker' },
-    settings: 'The same hands, played again',
+    settings: 'Change something, and the run is played again',
     checks: {
       ask: 'A Pending phone asks',
       rule: 'After 90 s, three times at most',

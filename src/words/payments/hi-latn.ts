@@ -72,7 +72,7 @@ export const hiLatn: PaymentMessages = {
     unheard: 'abhi khabar nahi',
     turnedAway: 'shuru hi nahi kiya',
     waits: 'jawab ka wait',
-    again: (p) => `jawab nahi; ${seconds(p.wait, 'sec')} mein phir poochega`,
+    again: (p) => `jawab nahi; phir ${seconds(p.wait, 'sec')} mein`,
     knowsPaid: (p) => `${moment(p.since)} se pata hai: Paid`,
     knowsUnpaid: (p) => `${moment(p.since)} se pata hai: nahi hua`,
     dropped: 'cancel kar diya',
@@ -147,7 +147,7 @@ export const hiLatn: PaymentMessages = {
       calls: 'Bina jawab ke sawaal',
       breaker: 'Circuit breaker',
     },
-    settings: 'Wahi sab, phir se chalakar',
+    settings: 'Kuch badaliye, run phir se chalega',
     checks: {
       ask: 'Pending phone kab poochta hai',
       rule: '90 s baad, zyada se zyada teen baar',

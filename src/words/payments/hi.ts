@@ -68,7 +68,7 @@ export const hi: PaymentMessages = {
     unheard: 'अभी ख़बर नहीं',
     turnedAway: 'शुरू ही नहीं किया',
     waits: 'जवाब का इंतज़ार',
-    again: (p) => `जवाब नहीं; ${seconds(p.wait)} में फिर पूछेगा`,
+    again: (p) => `जवाब नहीं; फिर ${seconds(p.wait)} में`,
     knowsPaid: (p) => `${moment(p.since)} से पता है: हो गया`,
     knowsUnpaid: (p) => `${moment(p.since)} से पता है: नहीं हुआ`,
     dropped: 'रद्द कर दिया',
@@ -138,7 +138,7 @@ export const hi: PaymentMessages = {
       pending: 'फ़ोन पर अभी पेंडिंग',
     },
     banks: { title: 'बैंक', bank: 'बैंक', calls: 'बिना जवाब के सवाल', breaker: 'सर्किट ब्रेकर' },
-    settings: 'वही सब, फिर से चलाकर',
+    settings: 'कुछ बदलिए, रन फिर से चलेगा',
     checks: {
       ask: 'पेंडिंग फ़ोन कब पूछता है',
       rule: '90 सेकंड बाद, ज़्यादा से ज़्यादा तीन बार',

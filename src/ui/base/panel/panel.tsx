@@ -82,14 +82,14 @@ function Whose() {
   const { rules } = useWords();
   const mode = useApp(ruleNow);
   const beside = useApp(({ lanes, panel }) => lanes.length > 0 && isOfOneRun(panel));
-  const { system: n = 1 } = useShell();
+  const { system: n = 1, own } = useShell();
   const of = useApp(({ lanes }) => lanes.length + 1);
   const says = useLate(beside ? loadLaneWords : null);
   return (
     beside && (
       <small>
         {says && `${says.system({ n, of })}: `}
-        {rules[mode].name}
+        {own ? <own.lanes.Name /> : rules[mode].name}
       </small>
     )
   );

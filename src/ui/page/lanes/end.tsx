@@ -22,7 +22,7 @@ export function End({ says, named = false }: Ending) {
   const { words, own } = useShell();
   const mode = useApp(ruleNow);
   const isOnItsWay = useApp(({ replaying }) => replaying === 'blank');
-  if (isOnItsWay) return <Working name={named ? shortRule(words, mode) : undefined} />;
+  if (isOnItsWay) return <Working name={named && !own ? shortRule(words, mode) : undefined} />;
   return own ? <own.lanes.End named={named} /> : <CameTo says={says} named={named} />;
 }
 

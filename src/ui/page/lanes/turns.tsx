@@ -2,7 +2,7 @@
 import type { App } from '../../../store/state/app.ts';
 import { ruleNow } from '../../../store/run/main-service.ts';
 import type { LaneMessages } from '../../../words/load-lanes.ts';
-import { Shell, useApp, useShell, useWords } from '../../base/context.ts';
+import { Shell, useApp, useShell } from '../../base/context.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
 import { RuleChoice } from './rule-choice.tsx';
 import { RuleName, shortRule } from './rule-name.tsx';
@@ -28,7 +28,7 @@ export function Turns({ apps, ...turning }: Turning & { readonly apps: readonly 
 
 function Turn(props: Turning & { readonly index: number; readonly of: number }) {
   const { says, inSight, go, index, of } = props;
-  const words = useWords();
+  const { words, own } = useShell();
   const mode = useApp(ruleNow);
   const n = index + 1;
   const isInSight = index === inSight;
@@ -36,7 +36,7 @@ function Turn(props: Turning & { readonly index: number; readonly of: number }) 
     <div className="lane-turn" data-current={isInSight ? '' : undefined}>
       <button
         type="button"
-        aria-label={says.turnTo({ n, of, rule: shortRule(words, mode) })}
+        aria-label={own ? undefined : says.turnTo({ n, of, rule: shortRule(words, mode) })}
         aria-current={isInSight}
         onClick={() => go(index)}
       >

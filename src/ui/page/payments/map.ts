@@ -36,7 +36,11 @@ function signOf(speech: Speech, seen: PaymentsSeen, sign: SignModel, short: bool
   const name = bank ? sign.name : placeName(words, sign.host);
   const next = { ...rest, name, value, stale: false, ...(!bank && { shortName: says.switch }) };
   const told = `${value}, ${line}`;
-  const label = words.map.sign({ ...next, place: name, value: told, leads: sign.leader });
+  // Whoever speaks to the page says what they see.
+  const isShort = short && !bank;
+  const place = isShort ? says.switch : name;
+  const seenAs = words.map.sign({ ...next, place, value: told, leads: sign.leader });
+  const label = isShort ? `${seenAs} (${name})` : seenAs;
   if (!short) return { ...next, label, age: line };
   return bank ? { ...next, label } : { ...next, label, value: `${value} ${line}`, room: ROOM };
 }
@@ -61,7 +65,8 @@ export function mapOf(speech: Speech, model: MapModel, slice: Slice, short: bool
     // A bank's copies stand in one room: one that lags by a millisecond is no news.
     const { value, age } = copies.find(({ lamp }) => lamp !== 'crashed') ?? copies[0]!;
     const { room: _, ...rest } = gathered!;
-    return { ...rest, value, ...(age !== undefined && { age }) };
+    const label = `${rest.name}: ${[value, age].filter(Boolean).join(', ')}. ${rest.label}`;
+    return { ...rest, label, value, ...(age !== undefined && { age }) };
   });
   // Sides count the copies of the switch: where it is whole they have nothing to say.
   const { hosts } = mainService(speech.scenario);

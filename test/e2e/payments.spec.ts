@@ -1,0 +1,34 @@
+/** Payments between banks in a real browser: by thumb, by link, and with a crowd. */
+import { en as says } from '../../src/words/payments/en.ts';
+import { expectHash, openRun, replayed, runOf } from './run-by-link.ts';
+import { findings, withAxe } from './steps/axe.ts';
+import { expect, test } from './steps/test.ts';
+
+test('a payment is followed through both banks, and axe finds nothing @touch', async ({ page }) => {
+  await openRun(page, runOf('cp', { scenario: 'upi', interventions: [] }), 3_000_000);
+  await page.getByRole('button', { name: 'Meera: Pay Divya ₹300' }).click();
+  await expect(page.getByRole('region', { name: /^Meera’s phone/ })).toContainText(
+    'Paid · ₹300 to Divya',
+    { timeout: 60_000 },
+  );
+  await expect(page.getByRole('region', { name: says.way.title })).toContainText('has given ₹300');
+  await expect(page.getByRole('button', { name: /^Bengaluru bank: ₹/ })).toHaveAccessibleName(
+    /₹5,300, Divya’s account/,
+  );
+  await withAxe(page);
+  expect(await findings(page)).toEqual([]);
+  await page.getByRole('button', { name: 'See why' }).click();
+  await expect(page.getByRole('row', { name: /^Mumbai bank: take ₹300/ })).toContainText('yes');
+  expect(await findings(page)).toEqual([]);
+});
+
+test('the evening has on the page the hash and the Pending that it has in Node @prove', async ({
+  page,
+}) => {
+  const run = runOf('cp', { scenario: 'upi-evening', interventions: [] });
+  const there = replayed(run, 100_000_000);
+  await openRun(page, run, 100_000_000);
+  const { pending } = there.flows!.payments()!.tally;
+  await expect(page.getByRole('button', { name: /^Pending\?/ })).toContainText(`${pending} now`);
+  await expectHash(page, there.traceHash());
+});
