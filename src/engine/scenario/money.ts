@@ -79,9 +79,14 @@ function bookkeeper(replicas: readonly ReplicaView[], service: number): ReplicaV
   );
 }
 
+const counts = (take: Posting | undefined): boolean =>
+  take?.fate === 'done' || take?.fate === 'held';
+
 /** By the books of the banks alone. Null: one of them has no leader, and its books cannot be read. */
 export function moneyIn({ scenario, replicas }: Running): Money | null {
-  const postings = new Map<OperationId, Posting & { readonly bank: string }>();
+  const postings = new Map<OperationId, Posting>();
+  /** The bank of each posting that is held. */
+  const holders = new Map<OperationId, string>();
   const changes = new Map<Key, number>();
   let [onAccounts, atFirst] = [0, 0];
   for (const [index, [bank, service]] of Object.entries(scenario.services).entries()) {
@@ -94,32 +99,38 @@ export function moneyIn({ scenario, replicas }: Running): Money | null {
       atFirst += service.initial[key]!;
       onAccounts += account.balance;
       changes.set(key, account.balance - service.initial[key]!);
-      for (const posting of account.postings) postings.set(posting.id, { ...posting, bank });
+      for (const posting of account.postings) {
+        postings.set(posting.id, posting);
+        if (posting.fate === 'held') holders.set(posting.id, bank);
+      }
     }
   }
-  const posted = (payment: OperationId): Posted => {
-    const [take, give] = [0, 1].map((step) => postings.get(stepId(payment, step)));
-    return {
-      taken: take?.fate === 'done' || take?.fate === 'held',
-      given: give?.fate === 'done',
-      ready: [take, give].flatMap((one) => (one?.fate === 'held' ? [one.bank] : [])),
-    };
-  };
+  const isGiven = (payment: OperationId): boolean =>
+    postings.get(stepId(payment, 1))?.fate === 'done';
+  const posted = (payment: OperationId): Posted => ({
+    taken: counts(postings.get(stepId(payment, 0))),
+    given: isGiven(payment),
+    ready: [0, 1].flatMap((step) => holders.get(stepId(payment, step)) ?? []),
+  });
   let onTheWay = 0;
-  for (const { id, amount } of postings.values()) {
-    if (amount >= 0) continue;
-    const { taken, given } = posted(wishOf(id));
-    if (taken && !given) onTheWay -= amount;
+  for (const posting of postings.values()) {
+    const { id, amount } = posting;
+    if (amount < 0 && counts(posting) && !isGiven(wishOf(id))) onTheWay -= amount;
   }
   const made = onAccounts + onTheWay - atFirst;
   return { onAccounts, atFirst, onTheWay, made, posted, change: (key) => changes.get(key) };
 }
 
 /** The payments that one copy of a switch has applied. */
-export const paymentsAt = (
+export function paymentsAt(
   { protocol, state }: ReplicaView,
   payers: readonly Key[],
-): readonly Payment[] => payers.flatMap((key) => paymentsOf(protocol.held(state!, key)));
+): readonly Payment[] {
+  // The page asks five times a second, and flatMap takes several times as long.
+  const all: Payment[] = [];
+  for (const key of payers) all.push(...paymentsOf(protocol.held(state!, key)));
+  return all;
+}
 
 /** As far as the copies of each switch that are up know. */
 export function paymentsIn({ scenario, replicas }: Running): readonly Payment[] {

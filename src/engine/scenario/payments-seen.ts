@@ -104,10 +104,12 @@ export const needsBank = (record: OperationRecord, bank: string): boolean =>
 
 function bystandersOf(closed: readonly OperationRecord[], flows: Watched): Tally['bystanders'] {
   const silences = new Map<string, { count: number; since: Micros }>();
-  for (const { service, silentAt } of closed.flatMap(({ id }) => flows.way(id))) {
-    if (silentAt === null) continue;
-    const { count = 0, since = silentAt } = silences.get(service) ?? {};
-    silences.set(service, { count: count + 1, since: Math.min(since, silentAt) });
+  for (const { id } of closed) {
+    for (const { service, silentAt } of flows.way(id)) {
+      if (silentAt === null) continue;
+      const { count = 0, since = silentAt } = silences.get(service) ?? {};
+      silences.set(service, { count: count + 1, since: Math.min(since, silentAt) });
+    }
   }
   const [worst] = [...silences].sort(([, a], [, b]) => b.count - a.count);
   if (!worst) return null;
