@@ -2,7 +2,7 @@
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { Worker, isMainThread, parentPort, workerData } from 'node:worker_threads';
-import { MEASURED, borneOut, createSimulation } from '../engine/index.ts';
+import { SYSTEMS, borneOut, createSimulation } from '../engine/index.ts';
 import type { Borne, Claim, Claimed } from '../engine/index.ts';
 import { ENGINE_REVISION } from '../engine/index.ts';
 
@@ -76,7 +76,7 @@ function oneOf({ runs, claims, unmeasured }: Claimed, run: string, seed: number)
 // The bundle is also the worker's file: a worker only does its share.
 const share = workerData as Share | null;
 if (!isMainThread && share?.kind === 'cap-local-systems') {
-  const system = MEASURED.find(({ scenario }) => scenario.name === share.system)!;
+  const system = SYSTEMS.find(({ scenario }) => scenario.name === share.system)!;
   const names = [...new Set(system.claims.map(({ run }) => run))];
   for (let index = share.first; index < names.length * share.runs; index += share.step) {
     const run = names[index % names.length]!;

@@ -1,6 +1,6 @@
 /** `systems`: what each system claims to show, beside what its runs come to. */
 import { parseArgs } from 'node:util';
-import { MEASURED } from '../engine/index.ts';
+import { SYSTEMS } from '../engine/index.ts';
 import type { Borne, Claim } from '../engine/index.ts';
 import { CLI_WORDS } from '../words/cli/index.ts';
 import type { CliWords } from '../words/cli/index.ts';
@@ -38,10 +38,10 @@ export async function systems(
     throw new UsageError(words.usage.oneScenario({ given: positionals.join(', ') }));
   const runs = whole(words, '--runs', values.runs ?? String(RUNS), 1, RUNS_MAX);
   const from = whole(words, '--from', values.from ?? '1', 0, Number.MAX_SAFE_INTEGER - runs);
-  const names = MEASURED.map(({ scenario }) => scenario.name);
+  const names = SYSTEMS.map(({ scenario }) => scenario.name);
   const asked = positionals.map((name) => choice(words, 'systems', name, names));
   const rows: Row[] = [];
-  for (const system of MEASURED) {
+  for (const system of SYSTEMS) {
     const { name } = system.scenario;
     if (asked.length > 0 && !asked.includes(name)) continue;
     for (const { claim, borne } of await claimsOf(system, from, runs)) {

@@ -162,8 +162,15 @@ export type { Caught, SwarmBreach } from './swarm/swarm.ts';
 export type { Evidence } from './swarm/raft/evidence.ts';
 
 // Systems, and what each claims to show.
-export { MEASURED, SYSTEMS } from './systems/index.ts';
+export { SYSTEMS } from './systems/index.ts';
 export { BREAKER, CHECKS } from './systems/upi/scenario.ts';
 export { borneOut } from './systems/borne-out.ts';
 export type { Borne } from './systems/borne-out.ts';
 export type { Claim, Claimed, Deed, System, Try } from './systems/system.ts';
+
+// Ways to pay that say yes first, and their bill.
+export { BATCH } from './data/clearing/record.ts';
+export { FLOOR_LIMIT } from './data/terminal/record.ts';
+export type { Bill, Conflict } from './scenario/bill.ts';
+export type { BillSeen, Fared } from './scenario/bill-seen.ts';
+export type { Way } from './scenario/books.ts';

@@ -23,5 +23,5 @@ export const SYSTEM_WORDS: Readonly<Record<string, SystemWords>> = {
   merging: told(merging),
   upi: told(upi),
   'upi-evening': told(upiEvening),
-  paytm,
+  paytm: told(paytm),
 };

@@ -5,6 +5,7 @@
 import type { Page } from '@playwright/test';
 import { SYSTEMS } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
+import { pays, paytm } from '../../src/engine/systems/paytm/scenario.ts';
 import { PANELS } from '../../src/store/state/panels.ts';
 import type { Panel } from '../../src/store/state/panels.ts';
 import type { Link } from '../../src/share/link.ts';
@@ -110,6 +111,15 @@ const PENDING: Run = runOf('cp', {
   interventions: [
     { kind: 'cut', at: 2_000_001, fibres: ['bank-bengaluru-line'] },
     paying(3_000_001, 'meera', 'bank-mumbai:meera'),
+  ],
+});
+
+/** The north is still cut off, and Kabir has paid in each way. */
+const BILLED: Run = runOf('ap', {
+  scenario: 'paytm',
+  interventions: [
+    ...paytm.timeline.filter(({ kind }) => kind !== 'heal'),
+    { ...pays('kabir-neft', 300), at: 40_000_000 },
   ],
 });
 
@@ -229,6 +239,23 @@ test.describe('at every size', () => {
       await page.keyboard.press('PageDown');
       await expect(page.locator('.room-leave')).toBeVisible();
       found.push(...(await atEverySize(page, 'in a room')));
+      expect(found).toEqual([]);
+    });
+
+    test(`a wallet, cards, NEFT and their conflicts fit: ${language} @prove`, async ({ page }) => {
+      await speak(page, language, false);
+      await page.goto(`./#${fragmentOf(BILLED, 41_000_000)}`);
+      await atRest(page);
+      await page.locator('.lent-play + button').click();
+      const found: string[] = [];
+      for (const [index, client] of ['kabir', 'kabir-card', 'kabir-neft'].entries()) {
+        await page.locator('.way-choice input').nth(index).check();
+        await expect(page.locator(`.phone[data-client=${client}] .ticket-line`)).toBeVisible();
+        found.push(...(await atEverySize(page, client)));
+        await openPanel(page, 'bill');
+        found.push(...(await atEverySize(page, `${client}, the list`)));
+        await openPanel(page, null);
+      }
       expect(found).toEqual([]);
     });
 

@@ -1,6 +1,6 @@
 /** What systems claim to show: the same runs as `systems`, fewer of them. */
 import { describe, expect, test } from 'vitest';
-import { MEASURED, borneOut, createSimulation, resolveScenario } from '../../src/engine/index.ts';
+import { SYSTEMS, borneOut, createSimulation, resolveScenario } from '../../src/engine/index.ts';
 import { ENGINE_REVISION } from '../../src/engine/index.ts';
 import { SYSTEM_WORDS } from '../../src/words/all-systems.ts';
 
@@ -19,7 +19,7 @@ test('what seldom happens is held to its mean once there are a hundred runs', ()
   expect(borneOut(claim, Array<number>(100).fill(1)).holds).toBe(true);
 });
 
-describe.each(MEASURED)('$scenario.name', (system) => {
+describe.each(SYSTEMS)('$scenario.name', (system) => {
   const { scenario, runs, claims, unmeasured } = system;
 
   test('resolves, and says each of its claims in every language', () => {

@@ -49,6 +49,12 @@ test('while a touched operation is on its way one screen second is 40 ms, from t
   expect(pace.speed.because).toBe('hand');
 });
 
+test('among a crowd, what one service waits for another passes in real time', () => {
+  const waiting = { outlook: { ...QUIET, handOpen: true }, busy: true };
+  expect(play(STANDING, 1000, () => waiting).pace.factor).toBe(1 / 25);
+  expect(play(STANDING, 1000, () => ({ ...waiting, patient: true })).pace.factor).toBe(1);
+});
+
 test('the first model second after a change takes about four on screen', () => {
   const { playhead, pace } = play(STANDING, 3900, () => ({ changedAt: 0 }));
   expect(pace.speed).toMatchObject({ factor: 1 / 4, because: 'aftermath' });

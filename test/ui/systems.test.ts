@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { BUILT_IN, MEASURED, SYSTEMS as SHOWN, createSimulation } from '../../src/engine/index.ts';
+import { BUILT_IN, SYSTEMS as SHOWN, createSimulation } from '../../src/engine/index.ts';
 import type { Intervention } from '../../src/engine/index.ts';
 import { CALM_FIRST, SYSTEMS } from '../../src/store/run/systems.ts';
 import { SYSTEM_WORDS } from '../../src/words/all-systems.ts';
 
 it('every built-in system is called something, in every language', () => {
-  const names = [...SYSTEMS, ...MEASURED.map(({ scenario }) => scenario.name)];
-  expect(Object.keys(SYSTEM_WORDS).toSorted()).toEqual([...new Set(names)].toSorted());
+  expect(Object.keys(SYSTEM_WORDS).toSorted()).toEqual(SYSTEMS.toSorted());
 });
 
 describe.each(SHOWN.map((system) => [system.scenario.name, system] as const))(

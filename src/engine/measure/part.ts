@@ -15,10 +15,12 @@ import type { World } from './world.ts';
 export interface Part {
   readonly service: string;
   readonly has: (key: Key) => boolean;
+  /** People also pay from its keys through other services, whose keys name it; it has a bill. */
+  readonly isBilled?: boolean;
 }
 
-const isIn = ({ service, has }: Part, one: OperationRecord): boolean =>
-  one.service === service && has(one.op.key);
+const isIn = ({ service, has, isBilled }: Part, { op, service: asked }: OperationRecord): boolean =>
+  (asked === service || (isBilled === true && op.key.startsWith(`${service}:`))) && has(op.key);
 
 /** With no other keys than these; services keep their places. */
 const worldOf = (world: World, { service, has }: Part): World => ({

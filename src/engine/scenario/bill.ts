@@ -84,8 +84,8 @@ function belowZero({ asked, booked, first }: Book): Case | null {
   return { kind: 'below-zero', of, rupees: short, from: sum(of.map(amountOf)) - short };
 }
 
-/** Conflicts by kind, and of one kind by their first payment. */
-export function billOf(run: Kept): Bill {
+/** Conflicts by kind, and of one kind by their first payment. `books`: of these accounts alone. */
+export function billOf(run: Kept, books: readonly Book[] = booksIn(run)): Bill {
   const { clients, sites } = run.scenario;
   const paid = (one: OperationRecord): Paid => ({
     client: clients[one.client]!.id,
@@ -93,7 +93,6 @@ export function billOf(run: Kept): Bill {
     at: one.invokedAt,
     amount: amountOf(one),
   });
-  const books = booksIn(run);
   const conflicts = books.flatMap((book) =>
     [belowZero(book), ...book.asked.map((one) => caseOf(one, book))]
       .filter((found) => found !== null)

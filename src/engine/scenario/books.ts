@@ -18,7 +18,7 @@ export type Way = 'wallet' | 'card' | 'neft';
 /** By the kind of data that people ask. */
 const WAYS: Readonly<Record<string, Way>> = { ledger: 'wallet', terminal: 'card', orders: 'neft' };
 
-interface Booked {
+export interface Booked {
   readonly fate: 'taken' | 'refused' | 'open';
   /** When its batch was settled, where there are batches. */
   readonly batch?: Micros;
@@ -28,6 +28,8 @@ const FATES: Readonly<Record<string, Booked['fate']>> = { done: 'taken', queued:
 
 export interface Book {
   readonly way: Way;
+  /** The service that keeps it. */
+  readonly home: string;
   readonly key: Key;
   /** Rupees at the start, and now. */
   readonly first: number;
@@ -100,6 +102,7 @@ export function booksIn(run: Kept): readonly Book[] {
     const content = agreed(versions, kind, kind.initial(first));
     return {
       way,
+      home,
       key,
       first,
       balance: content.data ?? 0,

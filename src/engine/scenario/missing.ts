@@ -2,12 +2,12 @@
 import { KINDS } from '../data/index.ts';
 import type { Asked, Kind } from '../data/record.ts';
 import type { Measurer } from '../measure/measurer.ts';
-import type { Measures } from '../measure/measures.ts';
 import { measuresOf } from '../measure/part.ts';
 import type { Part } from '../measure/part.ts';
 import type { Content } from '../model.ts';
+import { billSeen } from './bill-seen.ts';
 import { kindsAmong } from './kinds.ts';
-import type { Simulation } from './simulation.ts';
+import type { PartMeasures, Simulation } from './simulation.ts';
 
 const kindsOf = kindsAmong(KINDS);
 type Join = NonNullable<Kind['join']>;
@@ -28,11 +28,11 @@ function lacking(
     return Object.keys(initial).map((key) => {
       const { join, missing } = kindOf(key);
       if (!join || !missing || (part && !(part.service === service && part.has(key)))) return 0;
-      const asked = history.flatMap(({ op, outcome, invokedAt, finishedAt, ...one }): Asked[] =>
-        one.service === service && op.f === 'update' && op.key === key
-          ? [{ id: one.id, change: op.change, outcome, from: invokedAt, to: finishedAt }]
-          : [],
-      );
+      const asked = history
+        .filter((one) => one.op.key === key && one.service === service)
+        .flatMap(({ id, op, outcome, invokedAt: from, finishedAt: to }): Asked[] =>
+          op.f === 'update' ? [{ id, change: op.change, outcome, from, to }] : [],
+        );
       const first = simulation.begins(service, key);
       const held = slots
         .filter(({ protocol, state }) => protocol.responsible(state!, key))
@@ -58,14 +58,27 @@ export const lostIn = (simulation: Kept, part?: Part): number =>
     ),
   );
 
-/** The measures of some keys, with what is lost of them. */
+/** The measures of some keys, with what is lost of them, and their bill. */
 export const measuresIn = (
   simulation: Kept & Pick<Simulation, 'now'>,
   measurer: Measurer,
   part: Part,
-): Measures => {
+): PartMeasures => {
   const measures = measuresOf(measurer, simulation.now, part);
+  const { services } = simulation.scenario;
+  const kindOf = kindsOf(services[part.service]!);
+  // What merges, or keeps each change by itself, is no register: nobody has judged an order of its answers.
+  const isUnjudged =
+    part.isBilled === true &&
+    Object.keys(services[part.service]!.initial).some(
+      (key) => kindOf(key).join ?? kindOf(key).told,
+    );
   // Where nothing merges there is no such measure.
   const merges = measures.unlike !== undefined;
-  return { ...measures, ...(merges && { lost: lostIn(simulation, part) }) };
+  return {
+    ...measures,
+    ...(merges && { lost: lostIn(simulation, part) }),
+    ...(isUnjudged && { verdict: 'unknown' as const }),
+    ...(part.isBilled && { bill: billSeen(simulation, part.service) }),
+  };
 };

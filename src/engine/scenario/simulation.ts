@@ -13,6 +13,7 @@ import type { Measures } from '../measure/measures.ts';
 import type { Part } from '../measure/part.ts';
 import type { Content, ClientId, Key, Micros, OperationId, ReplicaFacts, Value } from '../model.ts';
 import type { Inside, Powers } from '../protocol/record.ts';
+import type { BillSeen } from './bill-seen.ts';
 import type { Flows } from './flows.ts';
 import type { Look } from './look.ts';
 import type { Intervention, MessageName, Mode, Run, Scenario } from './types.ts';
@@ -72,6 +73,11 @@ export interface HostFault {
   readonly diskExtra: Micros;
 }
 
+export interface PartMeasures extends Measures {
+  /** Of a part that `isBilled`. */
+  readonly bill?: BillSeen;
+}
+
 export interface Simulation {
   readonly run: Run;
   readonly scenario: Scenario;
@@ -111,7 +117,7 @@ export interface Simulation {
   /** What happened, as lines to be told: the newest, oldest first. Bounded. */
   readonly chronicle: readonly ChronicleLine[];
   /** `part`: of some keys of one service alone; messages, samples and convergence are always everybody's. */
-  measures(part?: Part): Measures;
+  measures(part?: Part): PartMeasures;
   /** How a client stands with the four session guarantees. */
   session(client: ClientId): SessionStatus;
 

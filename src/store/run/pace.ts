@@ -5,6 +5,7 @@
  */
 import type { Intervention, Latency, Micros, Run, Scenario } from '../../engine/index.ts';
 import type { Outlook } from '../../worker/run/messages.ts';
+import { lookedAt } from './looked.ts';
 import type { Speed } from '../state/state.ts';
 
 /** One median hop takes this long on screen while a touched operation is on its way. */
@@ -38,6 +39,8 @@ export interface Tempo {
   readonly handFactor: number;
   /** Customers act by themselves: between two moments something happens all the time. */
   readonly busy: boolean;
+  /** Services wait for each other for seconds: where such a wait cannot be shortened, it passes in real time. */
+  readonly patient?: boolean;
 }
 
 export const STANDING: Pace = {
@@ -81,6 +84,7 @@ export function handFactor(scenario: Scenario): number {
 export const tempoOf = (scenario: Scenario): Tempo => ({
   handFactor: handFactor(scenario),
   busy: scenario.clients.some(({ workload }) => workload !== undefined),
+  patient: lookedAt(scenario).own !== undefined,
 });
 
 /** The rule with its numbers: a run under another one is looked at slowly for a while. */
@@ -96,7 +100,7 @@ export function lastChange(acts: readonly Intervention[], playhead: Micros): Mic
 /** What Auto wants before ramps, waits and brakes. */
 function wanted(input: PaceInput): Pick<Speed, 'factor' | 'because'> {
   const { outlook, changedAt, playhead } = input;
-  if (outlook && (outlook.handOpen || outlook.handMoves)) {
+  if (outlook && (outlook.handMoves || (outlook.handOpen && !(input.busy && input.patient)))) {
     return { factor: input.handFactor, because: 'hand' };
   }
   if (changedAt !== null && playhead - changedAt < AFTERMATH) {

@@ -46,6 +46,7 @@ export const PANELS = {
   switch: {},
   cap: { ofOneRun: true, modeless: true },
   system: { ofOneRun: true, modeless: true },
+  bill: { ofOneRun: true, modeless: true },
   payments: { ofOneRun: true, modeless: true },
 } as const satisfies Record<string, Known>;
 

@@ -2,9 +2,11 @@
 import type { App } from '../../store/state/app.ts';
 import { ruleNow, MODES } from '../../store/run/main-service.ts';
 import { lookedAt } from '../../store/run/looked.ts';
+import type { LookedAt } from '../../store/run/looked.ts';
 import { FLOWS, changesTo, setupOf } from '../../store/run/payment-settings.ts';
 import type { Setup } from '../../store/run/payment-settings.ts';
 import { switched, tuned } from '../../store/run/tuning.ts';
+import { WALLET_RULES, changesToRule, walletRuleOf, waysIn } from '../../store/run/wallet-rules.ts';
 
 /** Three maps stand beside each other. */
 const WIDE = '(min-width: 56.25em) and (min-height: 37.5em)';
@@ -29,10 +31,20 @@ function compareSwitches(app: App): void {
   );
 }
 
+/** The wallet under its other rules, whichever way to pay is looked at. */
+function compareWallets({ store, actions }: App, wallet: LookedAt): void {
+  const state = store.getState();
+  const others = WALLET_RULES.filter((rule) => rule !== walletRuleOf(wallet));
+  const room = matchMedia(WIDE).matches ? 2 : 1;
+  actions.compare(others.slice(0, room).map((rule) => tuned(state, changesToRule(wallet, rule))));
+}
+
 export function compareRules(app: App): void {
   const { store, actions } = app;
   const state = store.getState();
   if (lookedAt(state.scenario).own === 'payments') return compareSwitches(app);
+  const wallet = waysIn(state.scenario).find(({ way }) => way === 'wallet');
+  if (wallet) return compareWallets(app, wallet);
   const { run, parked, scenario } = state;
   const others = MODES.filter((other) => other !== ruleNow(state));
   const room = matchMedia(WIDE).matches ? others.length : 1;

@@ -1,12 +1,14 @@
 /** What a phone's button does by itself: pay, announce, like; or look, for who only looks. */
 import { CHANGES, lookedAt } from '../../store/run/looked.ts';
-import type { KeptName } from '../../store/run/looked.ts';
+import type { KeptName, OwnName } from '../../store/run/looked.ts';
 import type { App } from '../../store/state/app.ts';
 import type { Screen } from './screen.ts';
 
 /** Where one is all that makes sense, nobody is asked to choose. */
-const AMOUNTS: Readonly<Partial<Record<KeptName, readonly number[]>>> = {
+const AMOUNTS: Readonly<Partial<Record<KeptName | OwnName, readonly number[]>>> = {
   rupees: [50, 100, 200, 300, 400, 500],
+  // Up to beyond a terminal's floor limit.
+  bill: [20, 50, 100, 150, 200, 300, 400, 600],
   minutes: [2, 4, 6, 9, 11, 15],
   platform: [1, 2, 3, 4, 5, 6],
   board: [1, 2, 5, 9, 10, 20],
@@ -18,8 +20,10 @@ const FIRST = [4, 3];
 
 type Seen = Pick<App, 'store' | 'frame'>;
 
-export const amountsFor = ({ store }: Pick<App, 'store'>): readonly number[] =>
-  AMOUNTS[lookedAt(store.getState().scenario).kept] ?? ONE;
+export const amountsFor = ({ store }: Pick<App, 'store'>): readonly number[] => {
+  const { own, kept } = lookedAt(store.getState().scenario);
+  return AMOUNTS[own ?? kept] ?? AMOUNTS[kept] ?? ONE;
+};
 
 export const onlyLooks = ({ store }: Pick<App, 'store'>, client: string): boolean =>
   CHANGES[lookedAt(store.getState().scenario).kept] === null ||
@@ -36,12 +40,12 @@ export function offered(
   index: number,
 ): number {
   const { lanes, scenario } = store.getState();
-  const { kept } = lookedAt(scenario);
-  const all = AMOUNTS[kept] ?? ONE;
+  const { kept, own } = lookedAt(scenario);
+  const all = amountsFor({ store });
   // What was chosen for another thing is no amount of this one.
   const chosen = all.find((each) => each === screen.amounts[client]);
   const wanted = chosen ?? all[FIRST[index] ?? 1] ?? 1;
-  if (lanes.length === 0 || chosen !== undefined || kept !== 'rupees') return wanted;
+  if (lanes.length === 0 || chosen !== undefined || kept !== 'rupees' || own) return wanted;
   const owner = scenario.clients.find(({ id }) => id === client);
   const slots = Object.entries(scenario.services).flatMap(([id, { hosts }]) =>
     hosts.map((host) => id === owner?.service && host === owner.host),

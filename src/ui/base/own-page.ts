@@ -13,6 +13,10 @@ export interface OwnPage {
   readonly Rule: ComponentType;
   readonly Phones: ComponentType;
   readonly Verdict: ComponentType;
+  /** In the panel of a system, after what there is to try. */
+  readonly Section?: ComponentType;
+  /** What is shown in place of the panel that is open; null: that one. */
+  readonly panel?: (state: Pick<State, 'scenario' | 'panel'>) => State['panel'];
   /** `cards`: whose phones were chosen. Null: what the page says by itself is right. */
   readonly caption: (state: Seen, cards: readonly string[]) => string | null;
   /** `short`: it is laid out as on a phone. */

@@ -17,6 +17,7 @@ import type { ClientSettings, Scenario } from '../../engine/index.ts';
 import { besideOf, nodesOf } from '../told/drawn-stage.ts';
 import { hasDrawnBanks, withBanks } from './bank-atlas.ts';
 import { citySigns } from './city-signs.ts';
+import { hasFiveCities, withFiveCities } from './five-cities-atlas.ts';
 import { BOW, signOn } from './scenario-atlas.ts';
 import type { SignedAtlas } from './use-atlas.ts';
 
@@ -95,6 +96,7 @@ export function countryAtlasOf(scenario: Scenario): SignedAtlas {
     lakes: [],
     borders: STATES,
   };
+  if (hasFiveCities(scenario)) return withFiveCities(atlas, scenario);
   return hasDrawnBanks(scenario) ? withBanks(atlas, scenario) : atlas;
 }
 

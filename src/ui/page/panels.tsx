@@ -79,7 +79,8 @@ function useNextSystem(panel: Panel | null): void {
 }
 
 export function Panels() {
-  const panel = useApp((state) => state.panel);
+  const { own } = useShell();
+  const panel = useApp((state) => own?.panel?.(state) ?? state.panel);
   useNextSystem(panel);
   const way = useWay(panel);
   // A moment that is shown has its own way back, and is part of what was opened.

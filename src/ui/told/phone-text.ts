@@ -34,6 +34,9 @@ export function amountAsked(operation: OperationRecord): number {
 
 /** The balance an answer told its owner, or null. */
 export function balanceTold(operation: OperationRecord): number | null {
+  // Who stands for an account elsewhere keeps a list of payments, and knows no balance.
+  const { op, reply, seen } = operation;
+  if (op.key.includes(':') && Array.isArray(reply?.is ?? seen?.is)) return null;
   if (operation.outcome === 'ok' && operation.op.f !== 'read') return operation.data ?? null;
   return operation.seen?.data ?? null;
 }

@@ -26,6 +26,9 @@ export const SIGHTS: Readonly<Record<WordsLanguage, Sights>> = {
       seats: 'Seats',
       list: 'Shopping list',
       page: 'Page',
+      wallet: 'Wallet',
+      'cards:family': 'Card',
+      'neft:family': 'NEFT',
     },
   },
   'hi-Latn': {
@@ -41,6 +44,9 @@ export const SIGHTS: Readonly<Record<WordsLanguage, Sights>> = {
       seats: 'Seats',
       list: 'Shopping list',
       page: 'Page',
+      wallet: 'Wallet',
+      'cards:family': 'Card',
+      'neft:family': 'NEFT',
     },
   },
   hi: {
@@ -56,6 +62,9 @@ export const SIGHTS: Readonly<Record<WordsLanguage, Sights>> = {
       seats: 'सीटें',
       list: 'ख़रीदारी',
       page: 'पेज',
+      wallet: 'वॉलेट',
+      'cards:family': 'कार्ड',
+      'neft:family': 'NEFT',
     },
   },
 };

@@ -15,7 +15,7 @@ import type {
 /** What a key holds, as people speak of it. */
 export type KeptName = 'rupees' | Unit | 'count' | 'board' | 'list' | 'text';
 
-export type OwnName = 'payments';
+export type OwnName = 'payments' | 'bill';
 
 export interface LookedAt {
   readonly service: string;
@@ -65,6 +65,8 @@ const OWN: Readonly<Record<string, OwnName>> = {
   payments: 'payments',
   saga: 'payments',
   'two-phase': 'payments',
+  ledger: 'bill',
+  clearing: 'bill',
 };
 
 /** By `keys`, of which the longest beginning counts, as the engine reads them. */
@@ -80,7 +82,12 @@ export function keptBy(settings: Pick<ServiceSettings, 'keys'>, key: Key): KeptN
   return group ? (group.unit ?? BARE[group.kind]) : 'rupees';
 }
 
-function sightOf(service: string, settings: ServiceSettings, key: Key): LookedAt {
+/** Whether terminals stand for the account with this key: they are other services, with the same key. */
+const hasTerminal = (services: Scenario['services'], key: Key): boolean =>
+  Object.values(services).some((one) => groupOf(one, key)?.kind === 'terminal');
+
+function sightOf(services: Scenario['services'], service: string, key: Key): LookedAt {
+  const settings = services[service]!;
   const { kind, join = 'last-writer' } = groupOf(settings, key) ?? {};
   return {
     service,
@@ -89,7 +96,7 @@ function sightOf(service: string, settings: ServiceSettings, key: Key): LookedAt
     kept: keptBy(settings, key),
     isBoard: kind === 'board',
     merges: join !== 'last-writer',
-    own: kind && OWN[kind],
+    own: hasTerminal(services, key) ? 'bill' : kind && OWN[kind],
   };
 }
 
@@ -99,7 +106,7 @@ export function lookedAt({ services, clients, shown }: Scenario): LookedAt {
   if (!settings) throw new Error('a scenario has at least one service');
   const owner = clients.find((one) => one.key !== undefined && one.service === service);
   const key = shown?.key ?? owner?.key ?? Object.keys(settings.initial)[0] ?? '';
-  return sightOf(service, settings, key);
+  return sightOf(services, service, key);
 }
 
 /** The scenario with something else to look at, if it has that. */
@@ -122,33 +129,37 @@ const sightsOf = ({ services }: Scenario): readonly LookedAt[] =>
   Object.entries(services).flatMap(([service, settings]) => {
     const seen = new Map<KeptName, LookedAt>();
     for (const key of Object.keys(settings.initial)) {
-      const sight = sightOf(service, settings, key);
-      if (!seen.has(sight.kept)) seen.set(sight.kept, sight);
+      const sight = sightOf(services, service, key);
+      // A terminal or an order book is seen with the service that keeps its accounts.
+      const isDoor = /terminal|orders/.test(groupOf(settings, key)?.kind ?? '');
+      if (!isDoor && !seen.has(sight.kept)) seen.set(sight.kept, sight);
     }
     return [...seen.values()];
   });
 
+/** Whether who asks that service for that key asks the one that is looked at, or a door to it. */
+const isAsked = ({ service, own }: LookedAt, asked: string, key: Key): boolean =>
+  asked === service || (own === 'bill' && key.startsWith(`${service}:`));
+
 /** The key that a phone asks for: its own, unless that holds something else. Null: it asks another service. */
-export function keyOf(
-  scenario: Scenario,
-  { service, key, settings, kept }: LookedAt,
-  client: ClientSettings,
-): Key | null {
+export function keyOf(scenario: Scenario, looked: LookedAt, client: ClientSettings): Key | null {
+  const { key, settings, kept } = looked;
   if (client.key === undefined || client.workload) return null;
   if (areAllWallets(scenario)) return client.key;
-  if (client.service !== service) return null;
+  if (!isAsked(looked, client.service, client.key)) return null;
   return keptBy(settings, client.key) === kept ? client.key : key;
 }
 
 /** Whether an operation is about what is looked at. */
 export function isAbout(looked: LookedAt) {
-  const { service, has } = partOf(looked);
+  const { has } = partOf(looked);
   return (one: Pick<OperationRecord, 'service' | 'op'>): boolean =>
-    one.service === service && has(one.op.key);
+    isAsked(looked, one.service, one.op.key) && has(one.op.key);
 }
 
 /** The keys that it is about, for the measures. */
-export const partOf = ({ service, settings, kept }: LookedAt) => ({
+export const partOf = ({ service, settings, kept, own }: LookedAt) => ({
   service,
+  isBilled: own === 'bill',
   has: (key: Key): boolean => keptBy(settings, key) === kept,
 });

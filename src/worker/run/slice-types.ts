@@ -1,5 +1,6 @@
 /** What the worker tells the page: the slow slice, and what the open feed and inspector show. */
 import type {
+  BillSeen,
   Shown,
   ChronicleLine,
   Faults,
@@ -84,6 +85,8 @@ export type Meters = Omit<
   | 'underRule'
   | 'epoch'
 > & {
+  /** Where a way to pay is looked at that says yes first. */
+  readonly bill?: BillSeen;
   /** By host of the scenario: inputs that wait or are being worked on. */
   readonly queues: readonly number[];
 };

@@ -166,7 +166,10 @@ export function takeSlice(
 ): Slice {
   const looked = lookedAt(scenario);
   const { service } = looked;
-  const part = looked.merges || sights(scenario).length > 1 ? partOf(looked) : undefined;
+  const part =
+    looked.merges || looked.own === 'bill' || sights(scenario).length > 1
+      ? partOf(looked)
+      : undefined;
   const mode = simulation.mode(service);
   const {
     verdict,

@@ -1,13 +1,11 @@
 /** The list of conflicts adds up to what people were told less what the books cover, to the rupee. */
 import { expect, test } from 'vitest';
-import { ENGINE_REVISION, createSimulation } from '../../../src/engine/index.ts';
 import type { Simulation } from '../../../src/engine/index.ts';
 import { billOf, rupeesOf } from '../../../src/engine/scenario/bill.ts';
-import type { Conflict } from '../../../src/engine/scenario/bill.ts';
-import { PAYTM } from '../../../src/engine/systems/paytm/index.ts';
+import { paytm } from '../../../src/engine/systems/paytm/scenario.ts';
 import { ms } from '../runs.ts';
 import { BALANCE, CALM, IS_PROOF, balancesOf, breaking, cards, neft } from './stories.ts';
-import { told, toldPaid, wallet } from './stories.ts';
+import { started, told, toldPaid, wallet } from './stories.ts';
 
 const SETTLED = CALM + ms(15_000);
 
@@ -80,23 +78,11 @@ test('a wallet that is paid from in fair weather has no conflict', () => {
   expect(toldPaid(run)).toBeGreaterThan(BALANCE - 150);
 });
 
-test('the episode: who paid what, where and when, and every claim in one run', () => {
-  const run = createSimulation({
-    ...PAYTM.runs['merge']!,
-    seed: 1,
-    engineRevision: ENGINE_REVISION,
-  });
-  const claims = PAYTM.claims.filter((claim) => claim.run === 'merge');
-  const end = ms(63_000);
-  for (const { id, at = end, measure, range } of claims.toSorted(
-    (a, b) => (a.at ?? end) - (b.at ?? end),
-  )) {
-    run.runUntil(at);
-    const value = measure(run);
-    expect([id, value >= range[0] && value <= range[1]]).toEqual([id, true]);
-  }
-  const ofFamily = ({ payments }: Conflict): boolean => !payments[0]!.client.startsWith('customer');
-  expect(billOf(run).conflicts.filter(ofFamily)).toEqual([
+test('the episode: who paid what, where and when', () => {
+  const clients = paytm.clients.filter(({ workload }) => !workload);
+  const run = started({ ...paytm, clients });
+  run.runUntil(ms(55_000));
+  expect(billOf(run).conflicts).toEqual([
     {
       kind: 'below-zero',
       way: 'wallet',

@@ -22,7 +22,7 @@ interface Clearing {
 }
 
 /** NEFT settles every half hour (RBI, December 2019). */
-const EVERY: Micros = 1_800_000_000;
+export const BATCH: Micros = 1_800_000_000;
 
 export const clearingOf = ({ data, is }: Content): Clearing =>
   (is as unknown as Clearing | undefined) ?? { balance: data ?? 0, postings: [] };
@@ -69,6 +69,6 @@ export const clearing: Kind = {
     if (fate === 'refused') return 'insufficient';
     return fate === 'done' ? 'ok' : null;
   },
-  batches: batches(EVERY),
+  batches: batches(BATCH),
   under: ({ every }) => (every === undefined ? {} : { batches: batches(every) }),
 };

@@ -24,7 +24,7 @@ export interface Sale {
 }
 
 /** Rupees, of one sale and of all that the issuer has not confirmed (RBI, offline payments, August 2023). */
-const FLOOR_LIMIT = 500;
+export const FLOOR_LIMIT = 500;
 const OFFLINE_IN_ALL = 2000;
 const PATIENCE: Micros = 2_000_000;
 const PAUSES: readonly Micros[] = [500_000];

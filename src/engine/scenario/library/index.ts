@@ -1,5 +1,6 @@
 /** The built-in scenarios. Links name them by position: append only, never reorder or remove. */
 import { merging } from '../../systems/merging/scenario.ts';
+import { paytm } from '../../systems/paytm/scenario.ts';
 import { trains } from '../../systems/trains/scenario.ts';
 import { upi, upiEvening } from '../../systems/upi/scenario.ts';
 import type { Scenario } from '../types.ts';
@@ -20,6 +21,7 @@ export const BUILT_IN: readonly Scenario[] = [
   atHand(merging),
   upi,
   upiEvening,
+  atHand(paytm),
 ];
 
 /** The built-in scenario of that name, or undefined. Shared: clone before changing it. */

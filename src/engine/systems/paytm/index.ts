@@ -1,7 +1,8 @@
 import type { Scenario } from '../../scenario/types.ts';
-import type { Claimed, Variant } from '../system.ts';
+import type { System, Variant } from '../system.ts';
 import { CLAIMS } from './claims.ts';
 import { paytm as scenario } from './scenario.ts';
+import { TRIES, told } from './shown.ts';
 
 /** Cards and NEFT are the same whatever the wallet does. */
 function walletAlone(): Scenario {
@@ -17,13 +18,16 @@ function walletAlone(): Scenario {
 const alone: Variant = { scenario: walletAlone(), settings: [], interventions: [] };
 const under = (value: string): Variant => ({ ...alone, settings: [{ path: 'strategy', value }] });
 
-export const PAYTM: Claimed = {
+export const PAYTM: System = {
   scenario,
   runs: {
     merge: { scenario, settings: [], interventions: [] },
     'later-wins': under('later-wins'),
     'shared-out': under('shared-out'),
-    majority: { ...alone, mode: 'cp' },
+    majority: under('majority'),
   },
   claims: CLAIMS,
+  picture: 'later-wins',
+  tries: TRIES,
+  told,
 };

@@ -25,10 +25,9 @@ const SITES: readonly Site[] = [
   { id: 'chennai', lon: 80.2707, lat: 13.0827 },
   { id: 'hyderabad', lon: 78.4867, lat: 17.385 },
 ];
+/** Each machine is called by its city. */
 const CITIES = SITES.map(({ id }) => id);
 export const NORTH: readonly string[] = ['mumbai', 'delhi'];
-const hostOf = (city: string): string => `${city}-1`;
-const HOSTS = CITIES.map(hostOf);
 
 /** One way, in ms. */
 const CABLES: readonly (readonly [a: string, b: string, time: number])[] = [
@@ -59,8 +58,8 @@ const ELECTIONS = { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800), he
 export const WALLET = 'wallet';
 export const CARD = 'cards:family';
 export const ACCOUNT = 'neft:family';
-const IN_WALLET = 300;
-const ON_CARD = 500;
+export const IN_WALLET = 300;
+const OF_FAMILY: Readonly<Record<string, number>> = { [CARD]: 500, [ACCOUNT]: 900 };
 const IN_EACH_WALLET = 500;
 const IN_EACH_ACCOUNT = 20_000;
 
@@ -74,15 +73,16 @@ const person = (id: string, way: Way, city: string): ClientSettings => ({
   id,
   site: city,
   service: doorOf(way, city),
-  host: hostOf(city),
+  host: city,
   access: { kind: 'uniform', min: ms(1), max: ms(2) },
   // A terminal waits 2 s for the issuer.
   deadline: way === 'cards' ? 5 * SECOND : 2 * SECOND,
 });
 
+/** From south to north, as their phones stand beside the map. */
 const FAMILY = [
-  ['kabir', 'delhi'],
   ['divya', 'bengaluru'],
+  ['kabir', 'delhi'],
 ] as const;
 
 const PHONES: readonly ClientSettings[] = [
@@ -124,10 +124,10 @@ const keysAt = (services: readonly string[], balance: (key: string) => number) =
 /** Where the money is: kept by a majority of all five. */
 const books = (way: Way, keys: KeySettings): ServiceSettings => ({
   mode: 'cp',
-  hosts: HOSTS,
+  hosts: CITIES,
   initial: keysAt(
     CITIES.map((city) => doorOf(way, city)),
-    (key) => (key === CARD ? ON_CARD : IN_EACH_ACCOUNT),
+    (key) => OF_FAMILY[key] ?? IN_EACH_ACCOUNT,
   ),
   keys: { [way]: keys },
   raft: ELECTIONS,
@@ -140,7 +140,7 @@ const doors = (way: Way, keys: KeySettings): Record<string, ServiceSettings> =>
       doorOf(way, city),
       {
         mode: 'cp',
-        hosts: [hostOf(city)],
+        hosts: [city],
         initial: keysAt([doorOf(way, city)], () => 0),
         keys: { [way]: keys },
         raft: { ...ELECTIONS, checkQuorum: false },
@@ -175,12 +175,12 @@ export const paytm: Scenario = {
   detectionDelay: ms(200),
   sites: [...SITES],
   fibres: CABLES.map(([a, b, time]) => cable(`${a}-${b}`, a, b, ms(time - 0.5), ms(time + 0.5))),
-  hosts: CITIES.map((site) => ({ id: hostOf(site), site })),
+  hosts: CITIES.map((site) => ({ id: site, site })),
   services: {
     wallet: {
       mode: 'ap',
       switchable: true,
-      hosts: HOSTS,
+      hosts: CITIES,
       initial: keysAt(['wallet'], (key) => (key === WALLET ? IN_WALLET : IN_EACH_WALLET)),
       keys: { [WALLET]: { kind: 'ledger', join: 'merge', limit: LIMIT } },
       raft: ELECTIONS,
@@ -196,25 +196,26 @@ export const paytm: Scenario = {
       id: 'north-off',
       fibres: NORTH_OFF,
       groups: [
-        { name: 'north', hosts: NORTH.map(hostOf) },
-        { name: 'south', hosts: CITIES.filter((city) => !NORTH.includes(city)).map(hostOf) },
+        { name: 'north', hosts: [...NORTH] },
+        { name: 'south', hosts: CITIES.filter((city) => !NORTH.includes(city)) },
       ],
     },
     {
       id: 'mumbai-alone',
       fibres: ['mumbai-delhi', 'mumbai-bengaluru', 'mumbai-hyderabad'],
-      groups: [{ name: 'mumbai', hosts: [hostOf('mumbai')] }],
+      groups: [{ name: 'mumbai', hosts: ['mumbai'] }],
     },
     {
       id: 'all-apart',
       fibres: CABLES.map(([a, b]) => `${a}-${b}`),
-      groups: CITIES.map((city) => ({ name: city, hosts: [hostOf(city)] })),
+      groups: CITIES.map((city) => ({ name: city, hosts: [city] })),
     },
   ],
   timeline: TIMELINE,
   strategies: {
     'later-wins': [{ path: 'services.wallet.keys.wallet.join', value: 'last-writer' }],
     'shared-out': [{ path: 'services.wallet.keys.wallet.limit', value: 'share' }],
+    majority: [{ path: 'services.wallet.mode', value: 'cp' }],
   },
   invariants: [
     { name: 'converged', promisedIn: ['cp', 'ap', 'tunable'] },

@@ -259,15 +259,10 @@ const loadOwnActs: Load<ComponentType<Owned>> = async () =>
 export function PhoneActs(props: Owned & { readonly index: number }) {
   const words = useWords();
   const actions = useActions();
-  const { app, screen, kept = 'rupees' } = useShell();
+  const { app, kept = 'rupees' } = useShell();
   const own = CHANGES[kept] === null;
   const OwnActs = useLate(own ? loadOwnActs : null);
-  const chosen = useScreen((state) => state);
-  const amount = useApp(() => offered(app, chosen, props.client, props.index));
-  const amounts = useApp(() => amountsFor(app));
   const looks = useApp(() => onlyLooks(app, props.client));
-  const choose = (next: number) =>
-    screen.setState((now) => ({ amounts: { ...now.amounts, [props.client]: next } }));
   return (
     <div className="phone-acts">
       <button
@@ -279,31 +274,43 @@ export function PhoneActs(props: Owned & { readonly index: number }) {
         {words.phone.check}
       </button>
       {own && OwnActs && createElement(OwnActs, props)}
-      {!looks && (
-        <span className={amounts.length > 1 ? 'pay' : 'pay pay-one'}>
-          <button
-            type="button"
-            className="button"
-            aria-label={words.phone.payLabel({ name: props.name, amount })}
-            onClick={() => actions.pay(props.client, amount)}
-          >
-            {words.buttons.payAmount({ amount })}
-          </button>
-          {amounts.length > 1 && (
-            <select
-              aria-label={`${props.name}: ${words.phone.amount}`}
-              value={amount}
-              onChange={(event) => choose(Number(event.target.value))}
-            >
-              {amounts.map((each) => (
-                <option key={each} value={each}>
-                  {words.outcome.sees({ sees: each })}
-                </option>
-              ))}
-            </select>
-          )}
-        </span>
-      )}
+      {!looks && <Pay {...props} />}
     </div>
+  );
+}
+
+export function Pay(props: Owned & { readonly index: number }) {
+  const words = useWords();
+  const actions = useActions();
+  const { app, screen } = useShell();
+  const chosen = useScreen((state) => state);
+  const amount = useApp(() => offered(app, chosen, props.client, props.index));
+  const amounts = useApp(() => amountsFor(app));
+  const choose = (next: number) =>
+    screen.setState((now) => ({ amounts: { ...now.amounts, [props.client]: next } }));
+  return (
+    <span className={amounts.length > 1 ? 'pay' : 'pay pay-one'}>
+      <button
+        type="button"
+        className="button"
+        aria-label={words.phone.payLabel({ name: props.name, amount })}
+        onClick={() => actions.pay(props.client, amount)}
+      >
+        {words.buttons.payAmount({ amount })}
+      </button>
+      {amounts.length > 1 && (
+        <select
+          aria-label={`${props.name}: ${words.phone.amount}`}
+          value={amount}
+          onChange={(event) => choose(Number(event.target.value))}
+        >
+          {amounts.map((each) => (
+            <option key={each} value={each}>
+              {words.outcome.sees({ sees: each })}
+            </option>
+          ))}
+        </select>
+      )}
+    </span>
   );
 }

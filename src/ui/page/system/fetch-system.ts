@@ -13,6 +13,7 @@ export async function fetchSystem({
     import('./system-plate.tsx'),
     import('../rule/sight.tsx'),
     import('../own.ts').then(({ loadOwn }) => loadOwn('payments', words, language)),
+    import('../own.ts').then(({ loadOwn }) => loadOwn('bill', words, language)),
     import('../../../words/kept/page/index.ts').then(({ wordsAbout }) =>
       Promise.all(
         GALLERY.map(({ scenario }) => wordsAbout(words, language, lookedAt(scenario).kept)),

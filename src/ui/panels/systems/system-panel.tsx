@@ -58,6 +58,7 @@ interface Place {
 }
 
 function Told({ says, system, gallery }: Place) {
+  const { own } = useShell();
   const numbers = useNumbers();
   const shown = useScreen(({ showing }) => showing);
   const told = (shown && gallery.tries[shown.id]?.came) ?? gallery.end;
@@ -71,6 +72,7 @@ function Told({ says, system, gallery }: Place) {
           <TryRow key={one.id} says={says} gallery={gallery} one={one} />
         ))}
       </ol>
+      {own?.Section && <own.Section />}
       <table>
         <thead>
           <tr>

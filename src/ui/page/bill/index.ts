@@ -1,0 +1,79 @@
+/** The page of ways to pay that say yes first: a choice of the way, its phones, and its bill in place of the verdict. */
+import { lookedAt } from '../../../store/run/looked.ts';
+import { floorLimitIn, walletRuleOf, wayOf } from '../../../store/run/wallet-rules.ts';
+import type { State } from '../../../store/state/state.ts';
+import type { MapModel } from '../../../view/map-model.ts';
+import { namesBy } from '../../../words/bill/names.ts';
+import type { Messages } from '../../../words/en.ts';
+import { withThose } from '../../../words/kept/page/partly.ts';
+import type { WordsLanguage } from '../../../words/language.ts';
+import { loadBill } from '../../../words/load-bill.ts';
+import type { BillMessages } from '../../../words/load-bill.ts';
+import { fetchLate } from '../../base/late.ts';
+import type { OwnPage } from '../../base/own-page.ts';
+import { ConflictsSection } from '../../panels/bill/conflicts.tsx';
+import { Board } from './board.tsx';
+import { LANES } from './lanes.tsx';
+import { WayPhones } from './phones.tsx';
+import { WayChoice } from './way-choice.tsx';
+import './bill.css';
+
+type Seen = Pick<State, 'scenario' | 'slice'>;
+
+/** What the page says of a rule is true of the wallet, but not of terminals and order books. */
+function captionOf({ caption }: BillMessages, { scenario, slice }: Seen): string | null {
+  const looked = lookedAt(scenario);
+  const isParted = slice.groups.length > 1;
+  switch (wayOf(looked)) {
+    case 'wallet':
+      return isParted && !slice.switched && walletRuleOf(looked) === 'shared-out'
+        ? caption.share
+        : null;
+    case 'card':
+      return isParted ? caption.cardCut({ amount: floorLimitIn(scenario) }) : caption.card;
+    case 'neft':
+      return isParted ? caption.neftCut : caption.neft;
+  }
+}
+
+function mapOf(
+  { map }: Messages,
+  { chips }: BillMessages,
+  model: MapModel,
+  { scenario }: Seen,
+): MapModel {
+  const way = wayOf(lookedAt(scenario));
+  if (way === 'wallet') return model;
+  return {
+    ...model,
+    // An account is no register: whether a copy misses a posting is not measured.
+    signs: model.signs.map((sign) => {
+      const about = { ...sign, place: sign.name, leads: sign.leader, stale: false };
+      return { ...sign, stale: false, label: map.sign(about) };
+    }),
+    chips: model.chips.map((chip) => ({ ...chip, statement: chip.statement && chips[way] })),
+  };
+}
+
+/** Rejects when its sentences cannot be fetched. */
+export async function billPage(own: Messages, language: WordsLanguage): Promise<OwnPage> {
+  const says = await fetchLate(loadBill, language);
+  const onlyLeft: Messages['outcome']['onlyLeft'] = (told) =>
+    told.asked <= told.left ? says.phone.beyondLimit : own.outcome.onlyLeft(told);
+  return {
+    words: withThose(withThose(own, namesBy(says, own)), { outcome: { onlyLeft } }),
+    Rule: WayChoice,
+    Phones: WayPhones,
+    Verdict: Board,
+    Section: ConflictsSection,
+    // No order of a terminal's answers is judged: the evidence is the list.
+    panel: ({ scenario, panel }) =>
+      (panel === 'why' || panel === 'meter-story') && wayOf(lookedAt(scenario)) !== 'wallet'
+        ? 'bill'
+        : null,
+    caption: (state) => captionOf(says, state),
+    map: (model, state) => mapOf(own, says, model, state),
+    label: () => undefined,
+    lanes: LANES,
+  };
+}

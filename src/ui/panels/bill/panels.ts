@@ -1,0 +1,5 @@
+import type { Panels } from '../record.ts';
+
+export const panels: Panels = {
+  bill: { fetch: async () => (await import('./bill-panel.tsx')).BillPanel },
+};
