@@ -2,6 +2,7 @@
 export * from './model.ts';
 export type { Unit } from './data/board/units.ts';
 export type { ActField, ActForm, Shown } from './data/record.ts';
+export { bankOf } from './data/record.ts';
 export { actsOf, checkChange, mergesAt, needsLog, readAs } from './scenario/acts.ts';
 export type * from './history/history.ts';
 export * from './history/recorded.ts';

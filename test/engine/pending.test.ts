@@ -247,6 +247,24 @@ describe('the promises of the swarm reject', () => {
   });
 });
 
+test('what a bank has taken and given back is known, though nobody heard it', () => {
+  const { pairs } = blockOf(upi, ANSWERS_LOST);
+  const run = begun([{ kind: 'block', at: s(2), pairs }, pay(3, 'divya', 'meera')]);
+  expect(at(run, 5).phones['divya']!.posted).toMatchObject({ taken: true, returned: false });
+  expect(at(run, 25).phones['divya']!.posted).toMatchObject({ taken: false, returned: true });
+});
+
+test('a limit for a bank that does not exist is refused, and so is an issuer of cards without time', () => {
+  const problemOf = (run: Run) => {
+    const resolved = resolveScenario(run);
+    return resolved.ok ? null : resolved.problem.path;
+  };
+  const misspelt = within('switch.raft.limits', { 'bank-bengalru': 1 });
+  expect(problemOf(runOf([], misspelt))).toBe('services.switch.raft.limits.bank-bengalru');
+  const slow = runOf([], within('cards.raft', { capacity: 1 }));
+  expect(problemOf({ ...slow, scenario: 'paytm' })).toBe('services.cards.raft.capacity');
+});
+
 test('payees may be named by the beginning of their addresses, but not by one that nobody has', () => {
   const resolved = resolveScenario(runOf([], [], upiEvening));
   const payees = resolved.ok ? resolved.value.clients[3]!.workload!.payees! : [];

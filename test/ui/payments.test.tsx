@@ -132,6 +132,10 @@ it('takes back one part of a strategy, and keeps the others', () => {
     checks: 'storm',
     breaker: false,
   });
+  // The same where a file says so itself.
+  const filed = { ...run, scenario: scenarioOf(run), settings: [] };
+  const off = changesTo({ run: filed, scenario: filed.scenario }, { breaker: false });
+  expect(setupOf(scenarioOf(tuned({ run: filed, parked: [] }, off).run)).breaker).toBe(false);
 });
 
 /** What each try of the small stage must come to. */

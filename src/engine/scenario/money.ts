@@ -37,6 +37,9 @@ export interface Posted {
   /** From the payer's account: for good, or held until it is decided. */
   readonly taken: boolean;
   readonly given: boolean;
+  /** What the payer's bank had taken is back; the payee's bank has undone its part, or will not do it. */
+  readonly returned: boolean;
+  readonly cancelled: boolean;
   /** Banks that have said they are ready, and wait for the decision. */
   readonly ready: readonly string[];
 }
@@ -82,6 +85,10 @@ function bookkeeper(replicas: readonly ReplicaView[], service: number): ReplicaV
 const counts = (take: Posting | undefined): boolean =>
   take?.fate === 'done' || take?.fate === 'held';
 
+/** An undo that came first has no amount. */
+const isReturned = (take: Posting | undefined): boolean =>
+  take?.fate === 'undone' && take.amount !== 0;
+
 /** By the books of the banks alone. Null: one of them has no leader, and its books cannot be read. */
 export function moneyIn({ scenario, replicas }: Running): Money | null {
   const postings = new Map<OperationId, Posting>();
@@ -110,6 +117,8 @@ export function moneyIn({ scenario, replicas }: Running): Money | null {
   const posted = (payment: OperationId): Posted => ({
     taken: counts(postings.get(stepId(payment, 0))),
     given: isGiven(payment),
+    returned: isReturned(postings.get(stepId(payment, 0))),
+    cancelled: postings.get(stepId(payment, 1))?.fate === 'undone',
     ready: [0, 1].flatMap((step) => holders.get(stepId(payment, step)) ?? []),
   });
   let onTheWay = 0;

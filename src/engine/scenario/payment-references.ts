@@ -2,8 +2,8 @@
 import { contradiction, unknown } from '../format/checks.ts';
 import type { Refused } from '../format/checks.ts';
 import { refused } from '../format/problem.ts';
-import { bankOf } from '../data/payments/record.ts';
 import { KINDS } from '../data/index.ts';
+import { bankOf } from '../data/record.ts';
 import type { Kind } from '../data/record.ts';
 import { kindsAmong } from './kinds.ts';
 import { ruleOf } from './presets.ts';
@@ -40,6 +40,18 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Refused
       return calls && kindAt(bankOf(key), key)?.name !== home;
     });
     if (homeless !== undefined) return unknown('key', homeless, `${path}.initial.${homeless}`);
+    const stranger = Object.keys(service.raft?.limits ?? {}).find(
+      (callee) => !Object.hasOwn(services, callee),
+    );
+    if (stranger !== undefined)
+      return unknown('service', stranger, `${path}.raft.limits.${stranger}`);
+    // A terminal would take an issuer that has no time for one that says no.
+    const hurried = remembers
+      .filter((key) => kindAt(id, key)!.name === KINDS.terminal.name)
+      .map(bankOf)
+      .find((issuer) => services[issuer]!.raft?.capacity !== undefined);
+    if (hurried !== undefined)
+      return contradiction(`services.${hurried}.raft.capacity`, 'either', `${path}.keys`);
   }
   return null;
 }

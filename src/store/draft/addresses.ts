@@ -23,3 +23,20 @@ export function withPayees(draft: Scenario, now: (payee: string) => string): Sce
   });
   return { ...draft, clients, timeline };
 }
+
+/** With the limits that a switch has for a bank under that bank's new name. */
+export function limitsNaming(
+  services: Scenario['services'],
+  from: string,
+  to: string,
+): Scenario['services'] {
+  const entries = Object.entries(services).map(([id, service]) => {
+    const { [from]: limit, ...others } = service.raft?.limits ?? {};
+    if (limit === undefined) return [id, service] as const;
+    return [
+      id,
+      { ...service, raft: { ...service.raft, limits: { ...others, [to]: limit } } },
+    ] as const;
+  });
+  return Object.fromEntries(entries);
+}

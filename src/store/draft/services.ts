@@ -12,7 +12,7 @@ import type {
   Workload,
 } from '../../engine/index.ts';
 import { follower } from './edits.ts';
-import { keepersOf, withPayees } from './addresses.ts';
+import { keepersOf, limitsNaming, withPayees } from './addresses.ts';
 import { groupAmong, strategiesNaming, strategiesOfKey } from './strategies.ts';
 
 export { needsLog } from '../../engine/index.ts';
@@ -227,7 +227,7 @@ export function withServiceName(before: Scenario, from: string, to: string): Sce
   const { crowd, shown } = draft;
   return {
     ...strategiesNaming(draft, 'services', (id) => (id === from ? to : id)),
-    services: renamedKey(draft.services, from, to),
+    services: renamedKey(limitsNaming(draft.services, from, to), from, to),
     clients: draft.clients.map((client) =>
       client.service === from ? { ...client, service: to } : client,
     ),

@@ -4,6 +4,8 @@ import type { Scenario } from '../../engine/index.ts';
 import type { Change } from '../state/state.ts';
 import { lookedAt } from './looked.ts';
 
+export { bankOf } from '../../engine/index.ts';
+
 export const FLOWS = ['payments', 'saga', 'two-phase'] as const;
 export type Flow = (typeof FLOWS)[number];
 export type ChecksName = keyof typeof CHECKS;
@@ -43,6 +45,17 @@ export function setupOf(scenario: Scenario): Setup {
     hasty: raft?.bug === HASTY,
     slow: scenario.services[bank]?.raft?.capacity !== undefined,
     limit: raft?.limits?.[bank] !== undefined,
+  };
+}
+
+/** The numbers that are in force, else those that switching it on would set. */
+export function numbersOf(scenario: Scenario) {
+  const { raft } = lookedAt(scenario).settings;
+  const bank = lastBank(scenario);
+  return {
+    ...(raft?.breaker ?? BREAKER),
+    capacity: scenario.services[bank]?.raft?.capacity ?? SLOW,
+    limit: raft?.limits?.[bank] ?? LIMIT,
   };
 }
 

@@ -67,6 +67,23 @@ function putRight(scenario: Run['scenario'], changes: readonly Change[]): Run['s
   return right;
 }
 
+/** What protects a switch between banks, or slows a bank: the service, the field, and the bank of a limit. */
+const GUARD = /^services\.([^.]+)\.raft\.(breaker|capacity|limits)(?:\.(.+))?$/;
+
+/** The same of those: they have no value that means "off". */
+function unguarded(scenario: Run['scenario'], changes: readonly Change[]): Run['scenario'] {
+  if (typeof scenario === 'string') return scenario;
+  return changes.reduce((before, { path, value }) => {
+    const [, id = '', field, bank = ''] = (value === null && GUARD.exec(path)) || [];
+    if (before.services[id]?.raft?.[field as 'breaker'] === undefined) return before;
+    const next = structuredClone(before);
+    const raft = next.services[id]!.raft!;
+    if (field === 'limits') delete raft.limits![bank];
+    else delete raft[field as 'breaker' | 'capacity'];
+    return next;
+  }, scenario);
+}
+
 /** What was done to the mistakes of a run, if anything was. */
 export function mistakesAfter(before: Run, after: Run): 'mistake' | 'putRight' | null {
   const mistakes = ({ settings, scenario }: Run): readonly unknown[] => [
@@ -114,6 +131,6 @@ export function tuned(
 ): Switched {
   const under = mode === undefined ? { run, parked } : switched(run, mode, parked, shown);
   const settings = changed(under.run.settings, changes);
-  const scenario = putRight(under.run.scenario, changes);
+  const scenario = unguarded(putRight(under.run.scenario, changes), changes);
   return { run: { ...under.run, scenario, settings }, parked: under.parked };
 }

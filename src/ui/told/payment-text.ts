@@ -1,5 +1,6 @@
 /** A payment between banks in words: what its phone can know, and what banks and switch have really done. */
 import type { Followed, Hop, Micros, Scenario } from '../../engine/index.ts';
+import { bankOf } from '../../store/run/payment-settings.ts';
 import type { Messages } from '../../words/en.ts';
 import type { PaymentMessages } from '../../words/load-payments.ts';
 import { personName, placeName } from '../../words/names.ts';
@@ -12,9 +13,6 @@ export interface Speech {
   readonly scenario: Scenario;
 }
 
-/** An address is the bank's service, a colon, and a name. */
-export const bankIn = (address: string): string => address.split(':')[0]!;
-
 export function ownerOf({ words, scenario }: Omit<Speech, 'says'>, address: string): string {
   const phone = scenario.clients.find(({ key }) => key === address);
   return personName(words, phone?.id ?? address.slice(address.indexOf(':') + 1));
@@ -23,8 +21,8 @@ export function ownerOf({ words, scenario }: Omit<Speech, 'says'>, address: stri
 export const payingOf = (speech: Speech, { from, to, amount }: Followed): Paying => ({
   payer: ownerOf(speech, from),
   payee: ownerOf(speech, to),
-  from: placeName(speech.words, bankIn(from)),
-  to: placeName(speech.words, bankIn(to)),
+  from: placeName(speech.words, bankOf(from)),
+  to: placeName(speech.words, bankOf(to)),
   amount,
 });
 
@@ -116,10 +114,11 @@ type Done = Omit<Station, 'name'>;
 function payerDid({ way: says }: PaymentMessages, payment: Followed): Done {
   const { posted, way, from } = payment;
   if (!posted) return { text: says.unread, mark: null };
-  if (posted.taken && posted.ready.includes(bankIn(from)))
+  if (posted.taken && posted.ready.includes(bankOf(from)))
     return { text: says.holds(payment), mark: 'pending' };
   if (posted.taken) return { text: says.took(payment), mark: 'checked' };
-  return way[0]?.answer?.yes
+  // Under two phases a refusal is undone, too.
+  return posted.returned && way[0]?.answer?.yes !== false
     ? { text: says.gaveBack(payment), mark: 'declined' }
     : { text: says.tookNothing, mark: null };
 }
@@ -128,13 +127,16 @@ function payeeDid({ way: says }: PaymentMessages, payment: Followed): Done {
   const { posted, to } = payment;
   if (!posted) return { text: says.unread, mark: null };
   if (posted.given) return { text: says.gave(payment), mark: 'checked' };
-  return posted.ready.includes(bankIn(to))
+  if (posted.cancelled) return { text: says.cancelled, mark: 'declined' };
+  return posted.ready.includes(bankOf(to))
     ? { text: says.ready, mark: 'pending' }
     : { text: says.gaveNothing, mark: null };
 }
 
 function switchDid({ way: says }: PaymentMessages, payment: Followed, now: Micros): Done {
   const { stage, knownAt: since, againAt, way, outcome } = payment;
+  // No copy that is up has applied what a leader did for it.
+  if (stage === null && way.length > 0) return { text: says.unread, mark: null };
   if (stage === null)
     return { text: outcome === 'failed' ? says.turnedAway : says.unheard, mark: null };
   if (since !== null) {

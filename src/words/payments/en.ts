@@ -79,7 +79,8 @@ export const en = {
     gave: (p: Amount) => `has given ${rupees(p.amount)}`,
     ready: 'is ready',
     gaveNothing: 'has given nothing',
-    unread: 'has no leader',
+    cancelled: 'has cancelled it',
+    unread: 'cannot be read now',
     unheard: 'has not heard of it',
     turnedAway: 'has not begun it',
     waits: 'waits for an answer',
@@ -100,7 +101,7 @@ export const en = {
     returning: (p: Paying) => `${p.from} is to give back whatever it took.`,
     preparing: 'The switch asks both banks: are you ready?',
     settling: 'Both are ready, so it is decided. Now they carry it out.',
-    freeing: 'Not both were ready. It is off, and the banks are told so.',
+    freeing: 'No “ready” from both. It is off, and the banks are told so.',
     tells: 'It is over. The switch tells the phone.',
     severalCutOff: 'Several banks are cut off.',
     known: 'The switch knows how it ended. The phone has yet to ask.',
@@ -128,7 +129,7 @@ export const en = {
     pending: 'Pending?',
     now: (p: { ever: number }) => `now, of ${count(p.ever)} so far`,
     lane: (p: { answered: number; asked: number; werePending: number; turnedAway: number }) =>
-      `Answered: ${count(p.answered)} of ${count(p.asked)}. Pending: ${count(p.werePending)}.` +
+      `Answered: ${count(p.answered)} of ${count(p.asked)}. Were Pending: ${count(p.werePending)}.` +
       (p.turnedAway > 0 ? ` Turned away at once: ${count(p.turnedAway)}.` : ''),
     bystanders: (p: Bank & { answered: number; asked: number }) =>
       `Of those who need nothing of ${p.bank}: ${count(p.answered)} of ${count(p.asked)} answered.`,
@@ -136,7 +137,15 @@ export const en = {
   panel: {
     title: 'Where the money is',
     pending:
-      'Pending means that nobody near you knows. A silent bank may have done it, with only its answer lost, or never have heard. So the switch neither refunds nor says “paid”: it asks again under the same id, until the bank answers.',
+      'Pending means that nobody near you knows. A silent bank may have done it, with only its answer lost, or never have heard.',
+    so: {
+      payments:
+        'So the switch does not guess: it asks again under the same id, until the bank answers.',
+      saga: 'So the switch refunds only once that bank has confirmed that it cancelled.',
+      'two-phase':
+        'So nothing is given until both banks are ready. A bank that is ready must then wait for the decision.',
+      hasty: 'This switch refunds all the same, and may pay the same rupees twice.',
+    },
     way: (p: Paying) => `${p.payer}’s ${rupees(p.amount)} to ${p.payee}, step by step`,
     heads: { when: 'When', asked: 'The switch asked', said: 'Answer' },
     asked: (p: Bank & { what: string }) => `${p.bank}: ${p.what}`,
@@ -160,10 +169,13 @@ export const en = {
       growing: 'After 1, 2, 4, 8 … s',
       storm: 'Twice a second: a retry storm',
     },
-    breaker: 'Circuit breaker: after five silences a bank is left alone, and tried every 5 s',
+    breaker: (p: { after: number; pause: number }) =>
+      `Circuit breaker: after ${plural(p.after, 'silence', 'silences')} a bank is left alone, and tried every ${duration(p.pause)}`,
     hasty: 'Refund at once when a bank is silent (a mistake)',
-    slow: (p: Bank) => `${p.bank} is slow: five postings a second`,
-    limit: (p: Bank) => `The switch lets in four payments a second for ${p.bank}`,
+    slow: (p: Bank & { capacity: number }) =>
+      `${p.bank} is slow: ${plural(p.capacity, 'posting', 'postings')} a second`,
+    limit: (p: Bank & { limit: number }) =>
+      `The switch lets in ${plural(p.limit, 'payment', 'payments')} a second for ${p.bank}`,
     compare: 'With and without circuit breaker, side by side',
     model:
       'A simplified model, inspired by what is public about UPI. Not affiliated with NPCI or any bank.',

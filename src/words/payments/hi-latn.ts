@@ -68,7 +68,8 @@ export const hiLatn: PaymentMessages = {
     gave: (p) => `${rupees(p.amount)} jama hue`,
     ready: 'ready hai',
     gaveNothing: 'kuch jama nahi hua',
-    unread: 'leader nahi hai',
+    cancelled: 'cancel kar diya',
+    unread: 'abhi dikh nahi raha',
     unheard: 'abhi khabar nahi',
     turnedAway: 'shuru hi nahi kiya',
     waits: 'jawab ka wait',
@@ -89,7 +90,7 @@ export const hiLatn: PaymentMessages = {
     returning: (p) => `${p.from} ne kuch kaata ho, toh ab lautana hai.`,
     preparing: 'Switch dono banks se poochta hai: ready?',
     settling: 'Dono ready, toh faisla ho gaya. Ab dono kaam poora karte hain.',
-    freeing: 'Dono ready nahi hue. Payment cancel, aur banks ko yahi khabar.',
+    freeing: 'Dono ka “ready” nahi aaya. Payment cancel, aur banks ko yahi khabar.',
     tells: 'Ho gaya faisla. Switch phone ko batata hai.',
     severalCutOff: 'Kai banks baaki se alag hain.',
     known: 'Switch ko nateeja pata hai. Phone ka poochna baaki hai.',
@@ -117,7 +118,7 @@ export const hiLatn: PaymentMessages = {
     pending: 'Pending?',
     now: (p) => `abhi; ab tak kul ${count(p.ever)}`,
     lane: (p) =>
-      `Jawab mila: ${count(p.asked)} mein se ${count(p.answered)}. Pending: ${count(p.werePending)}.` +
+      `Jawab mila: ${count(p.asked)} mein se ${count(p.answered)}. Pending hue: ${count(p.werePending)}.` +
       (p.turnedAway > 0 ? ` Turant mana: ${count(p.turnedAway)}.` : ''),
     bystanders: (p) =>
       `Jinko ${p.bank} se kaam nahi, unko jawab: ${count(p.asked)} mein se ${count(p.answered)}.`,
@@ -125,7 +126,15 @@ export const hiLatn: PaymentMessages = {
   panel: {
     title: 'Paisa kahan hai',
     pending:
-      'Pending ka matlab: aapke aas-paas kisi ko nahi pata. Ho sakta hai chup bank ne kaam kar diya ho aur sirf jawab kho gaya, ya us tak baat pahunchi hi na ho. Isliye switch na refund karta hai, na “Paid” kehta hai: usi id se tab tak poochta hai, jab tak bank jawab na de.',
+      'Pending ka matlab: aapke aas-paas kisi ko nahi pata. Ho sakta hai chup bank ne kaam kar diya ho aur sirf jawab kho gaya, ya us tak baat pahunchi hi na ho.',
+    so: {
+      payments:
+        'Isliye switch andaaza nahi lagata: usi id se tab tak poochta hai, jab tak bank jawab na de.',
+      saga: 'Isliye switch refund tabhi karta hai, jab woh bank cancel karna confirm kar de.',
+      'two-phase':
+        'Isliye dono banks ke ready hone tak kuch jama nahi hota. Ready bank ko phir faisle ka wait karna padta hai.',
+      hasty: 'Yeh switch phir bhi refund kar deta hai, toh wahi paise do jagah pahunch sakte hain.',
+    },
     way: (p) => `${p.payer} se ${p.payee} ko ${rupees(p.amount)}, step by step`,
     heads: { when: 'Kab', asked: 'Switch ne kaha', said: 'Jawab' },
     asked: (p) => `${p.bank}: ${p.what}`,
@@ -154,10 +163,11 @@ export const hiLatn: PaymentMessages = {
       growing: '1, 2, 4, 8 … s baad',
       storm: 'Har second do baar: retry storm',
     },
-    breaker: 'Circuit breaker: paanch baar chup rahe bank ke payments band, har 5 s mein ek trial',
+    breaker: (p) =>
+      `Circuit breaker: ${count(p.after)} baar chup rahe bank ke payments band, har ${duration(p.pause)} mein ek trial`,
     hasty: 'Bank chup ho toh turant refund (ek galti)',
-    slow: (p) => `${p.bank} slow hai: har second paanch entries`,
-    limit: (p) => `Switch ${p.bank} ke har second chaar hi payments leta hai`,
+    slow: (p) => `${p.bank} slow hai, entries har second: ${count(p.capacity)}`,
+    limit: (p) => `Switch par ${p.bank} ki limit, payments har second: ${count(p.limit)}`,
     compare: 'Circuit breaker ke saath aur bina, aamne-saamne',
     model:
       'UPI ki public jaankari par bana ek aasaan model. NPCI ya kisi bank se iska koi sambandh nahi.',

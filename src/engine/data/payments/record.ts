@@ -30,8 +30,6 @@ const contentOf = (payments: readonly Payment[]): Content => ({
   is: payments as unknown as Json,
 });
 
-export { bankOf, stepId };
-
 function callOf(payment: Payment, payer: Key, { silent }: Rule, { step, at, act, of }: Step): Call {
   const asked = at === 'payer' ? payer : payment.to;
   const fields = of === undefined ? { amount: payment.amount } : { of: stepId(payment.id, of) };

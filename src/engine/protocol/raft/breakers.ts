@@ -28,9 +28,15 @@ export const NO_BREAKERS: Breakers = new Map();
 const isOpen = ({ triesAt }: Breaker, now: Micros): boolean => triesAt !== null && now < triesAt;
 
 export function stateOf(breakers: Breakers, service: string, now: Micros): Awaited['breaker'] {
+  const noted = notedOf(breakers, service);
+  return noted === 'open' && !isOpen(breakers.get(service)!, now) ? 'half-open' : noted;
+}
+
+/** The same as it was when it last changed: a pause that is over shows only once a wish is let in. */
+export function notedOf(breakers: Breakers, service: string): Awaited['breaker'] {
   const breaker = breakers.get(service);
   if (!breaker || breaker.triesAt === null) return 'closed';
-  return isOpen(breaker, now) && !breaker.trying ? 'open' : 'half-open';
+  return breaker.trying ? 'half-open' : 'open';
 }
 
 /** Whether a wish that needs these services is let in, and what the breakers are then. */
@@ -46,7 +52,7 @@ export function admitted(
   });
   if (known.some(([, breaker]) => isOpen(breaker, now))) return null;
   if (known.length === 0) return breakers;
-  // Until this one is answered, nobody else.
+  // Nobody else for another pause, unless this one is answered.
   const tried = known.map(
     ([service, one]) => [service, { ...one, triesAt: now + pause, trying: true }] as const,
   );

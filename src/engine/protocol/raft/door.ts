@@ -1,7 +1,7 @@
 /** What a leader that calls others lets in: nothing that needs a service which is silent, or has had its share. */
 import type { Returned } from '../../data/record.ts';
 import type { Micros, Out } from '../../model.ts';
-import { admitted, heard, silent, stateOf } from './breakers.ts';
+import { admitted, heard, notedOf, silent } from './breakers.ts';
 import type { BreakerSettings, Breakers } from './breakers.ts';
 import { within } from './rates.ts';
 import type { Buckets } from './rates.ts';
@@ -26,8 +26,7 @@ function setBreakers(
   out: Out<RaftTypes>,
 ): void {
   for (const callee of new Set(services)) {
-    // At time 0 no pause is over: half-open is then a trial that is under way.
-    const [was, is] = [stateOf(door.breakers, callee, 0), stateOf(breakers, callee, 0)];
+    const [was, is] = [notedOf(door.breakers, callee), notedOf(breakers, callee)];
     if (was !== is) out.note({ kind: 'breaker', callee, state: is });
   }
   door.breakers = breakers;

@@ -58,7 +58,7 @@ export function PayActs({ client }: { readonly client: string }) {
   const name = personName(words, client);
   const offers = offersOf(scenario, client);
   const text = ({ to, amount }: Offer) => says.phone.pay({ payee: ownerOf(speech, to), amount });
-  const offer = offers[chosen];
+  const offer = offers[chosen] ?? usual(offers);
   return (
     <div className="phone-acts">
       <button
@@ -81,7 +81,7 @@ export function PayActs({ client }: { readonly client: string }) {
           </button>
           <select
             aria-label={`${name}: ${says.phone.choose}`}
-            value={chosen}
+            value={offers.indexOf(offer)}
             onChange={({ target }) => choose(Number(target.value))}
           >
             {offers.map((each, index) => (

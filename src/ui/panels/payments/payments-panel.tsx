@@ -1,5 +1,6 @@
 /** Where the money is: what Pending means, one payment step by step, all of them counted, and what can be set. */
 import type { Followed, PaymentsSeen } from '../../../engine/index.ts';
+import { setupOf } from '../../../store/run/payment-settings.ts';
 import { count, moment } from '../../../words/format.ts';
 import { loadPayments } from '../../../words/load-payments.ts';
 import { placeName } from '../../../words/names.ts';
@@ -19,9 +20,12 @@ export function PaymentsPanel() {
   const payment = useFollowed();
   if (!speech) return null;
   const { panel: says, board } = speech.says;
+  const { flow, hasty } = setupOf(speech.scenario);
   return (
     <Panel title={says.title}>
-      <p>{says.pending}</p>
+      <p>
+        {says.pending} {says.so[hasty ? 'hasty' : flow]}
+      </p>
       {seen && (
         <>
           <p className="panel-lead">{seen.money ? board.sum(seen.money) : board.unread}</p>

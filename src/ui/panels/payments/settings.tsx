@@ -1,6 +1,12 @@
 /** How phones ask again, and how the switch protects itself. Each change replays the hands. */
 import { useId } from 'react';
-import { CHECKS_NAMES, changesTo, lastBank, setupOf } from '../../../store/run/payment-settings.ts';
+import {
+  CHECKS_NAMES,
+  changesTo,
+  lastBank,
+  numbersOf,
+  setupOf,
+} from '../../../store/run/payment-settings.ts';
 import type { Setup } from '../../../store/run/payment-settings.ts';
 import { placeName } from '../../../words/names.ts';
 import { compareBreaker } from '../../base/compare-rules.ts';
@@ -15,10 +21,11 @@ export function Settings({ speech }: { readonly speech: Speech }) {
   const setup = setupOf(speech.scenario);
   const set = (wanted: Partial<Setup>) => app.actions.tune(changesTo(app.store.getState(), wanted));
   const bank = placeName(speech.words, lastBank(speech.scenario));
+  const numbers = { bank, ...numbersOf(speech.scenario) };
   const switches = [
-    ['breaker', says.breaker],
-    ['slow', says.slow({ bank })],
-    ['limit', says.limit({ bank })],
+    ['breaker', says.breaker(numbers)],
+    ['slow', says.slow(numbers)],
+    ['limit', says.limit(numbers)],
     ['hasty', says.hasty],
   ] as const;
   return (
