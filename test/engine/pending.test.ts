@@ -117,6 +117,15 @@ describe('a phone that says Pending', () => {
     expect(at(run, 51).tally.pending).toBe(0);
   });
 
+  test('asks for an old payment again once the newer ones have ended', () => {
+    const impatient = { ...upi, clients: upi.clients.map((one) => ({ ...one, deadline: s(0.1) })) };
+    const newer = [3.5, 4, 4.5, 5].map((time) => pay(time, 'meera', 'kabir'));
+    const settings = within('switch.checks', { first: s(3) });
+    const run = begun([cut(2), pay(3), ...newer, heal(12)], settings, impatient);
+    expect(at(run, 11).tally).toMatchObject({ werePending: 5, pending: 1 });
+    expect(at(run, 40).tally).toMatchObject({ pending: 0, paidLate: 5 });
+  });
+
   test('goes on alike in a copy of the run', () => {
     const run = begun([cut(2), pay(3), heal(30)]);
     run.runUntil(s(20));

@@ -168,6 +168,22 @@ export class CheckingClients extends Clients {
       this.ask(idOf(id, CALL_OFF), { f: 'update', key: op.key, change }, inquiry, out);
       isCalledOff = true;
     }
+    if (conduct.checks) this.resume(now, client, conduct.checks, out);
+  }
+
+  /** Once newer ones have ended, one that made room for them has its checks again. */
+  private resume(
+    now: Micros,
+    client: ClientId,
+    { pause, most }: CheckSchedule,
+    out: ClientOut,
+  ): void {
+    const pending = this.inquiries[client]!.filter(({ told }) => told === null);
+    if (pending.filter(({ nextAt }) => nextAt !== null).length >= AT_ONCE) return;
+    const resting = pending.findLast(({ nextAt, checks }) => nextAt === null && checks < most);
+    if (!resting) return;
+    this.replace({ ...resting, nextAt: now + pause });
+    out.setAlarm(client, now + pause, -ordinalOf(resting.id) - 1);
   }
 
   private ask(id: OperationId, op: Operation, inquiry: Inquiry, out: ClientOut): void {
