@@ -175,3 +175,19 @@ export { FLOOR_LIMIT } from './data/terminal/record.ts';
 export type { Bill, Conflict } from './scenario/bill.ts';
 export type { BillSeen, Fared } from './scenario/bill-seen.ts';
 export type { Way } from './scenario/books.ts';
+
+// Lessons: data whose bets and goals are marked from runs.
+export { LESSON_LIMITS } from './lesson/types.ts';
+export type * from './lesson/types.ts';
+export { LESSONS } from './lesson/library/index.ts';
+export { parseLesson, wordsOf } from './lesson/schema.ts';
+export { scenesOf, withSeed } from './lesson/scenes.ts';
+export type { LessonPart, Scene, Sitting } from './lesson/scenes.ts';
+export { READINGS, readingOf } from './lesson/names.ts';
+export type { Reading, ReadingKind, ReadingUnit } from './lesson/names.ts';
+export { OUTCOMES, allMet, isMet, isNamed, readingsIn } from './lesson/conditions.ts';
+export { cellsOf, conductIn, withSettings } from './lesson/rules.ts';
+export type { Conduct } from './lesson/rules.ts';
+export { Reader, markStep, trySpace, walk } from './lesson/walk.ts';
+export type { Cell, Desk, Marked } from './lesson/walk.ts';
+export type { Answers, WorldJudged } from './lesson/worlds.ts';

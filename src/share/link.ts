@@ -9,6 +9,8 @@ import { isSame } from '../engine/index.ts';
 import type { Micros, Run, Scenario } from '../engine/index.ts';
 import { compress, decompress, fromBase64Url, toBase64Url } from './bytes.ts';
 import { DICTIONARY_1 } from './dictionary.ts';
+import { packLesson, readLesson } from './lesson.ts';
+import type { LessonPlace } from './lesson.ts';
 import { packBranches, packCompared, readBranches, readCompared } from './others.ts';
 import type { LinkBranch } from './others.ts';
 import { refused } from './problem.ts';
@@ -16,6 +18,7 @@ import type { Read } from './problem.ts';
 import { keysOf, packRun, readRun } from './runs.ts';
 import { readNumber, readText } from './values.ts';
 
+export type { LessonPlace } from './lesson.ts';
 export type { LinkBranch } from './others.ts';
 export type { LinkProblem } from './problem.ts';
 
@@ -47,6 +50,8 @@ export interface Link {
   readonly lock: Lock;
   /** What signs and phones show; null = what the run begins with. */
   readonly shown: NonNullable<Scenario['shown']> | null;
+  /** The lesson that the run is part of. */
+  readonly lesson: LessonPlace | null;
 }
 
 /** What a link need not say, as every link reads that does not say it. */
@@ -60,6 +65,7 @@ export const UNSAID: Omit<Link, 'run' | 'playhead'> = {
   playing: false,
   lock: 'none',
   shown: null,
+  lesson: null,
 };
 
 export type Decoded = Read<Link>;
@@ -71,7 +77,7 @@ export const LINK_LENGTH_MAX = 16_000;
 const INFLATED_MAX = 256_000;
 const TUPLE_LENGTH_MAX = 64;
 
-/** Positions in the tuple. The one marked reserved is 0 until a later version fills it. */
+/** Positions in the tuple. */
 const AT = {
   scenario: 0,
   mode: 1,
@@ -86,7 +92,7 @@ const AT = {
   compare: 10,
   shown: 11,
   language: 12,
-  lesson: 13, // reserved
+  lesson: 13,
   lock: 14,
   title: 15,
   playing: 16,
@@ -118,7 +124,7 @@ export function encodeLink(said: Pick<Link, 'run' | 'playhead'> & Partial<Link>)
     // Shifted by one: 0 = not said.
     shown: 1 + keysOf(link.run).findIndex((one) => isSame(one, link.shown)),
     language: link.language === null ? 0 : LANGUAGES.indexOf(link.language) + 1,
-    lesson: 0,
+    lesson: packLesson(link.lesson),
     lock: LOCKS.indexOf(link.lock),
     title: title.value ?? 0,
     playing: link.playing ? 1 : 0,
@@ -187,6 +193,8 @@ function fromTuple(tuple: readonly unknown[]): Decoded {
   const keys = keysOf(run.value);
   const shown = readNumber('shown', field('shown'), keys.length);
   if (!shown.ok) return shown;
+  const lesson = readLesson(field('lesson'));
+  if (!lesson.ok) return lesson;
   const { playhead, prefixHash, firstContradiction, language, lock, playing } = numbers.value;
   const value: Link = {
     run: run.value,
@@ -200,6 +208,7 @@ function fromTuple(tuple: readonly unknown[]): Decoded {
     playing: playing === 1,
     lock: LOCKS[lock]!,
     shown: keys[shown.value - 1] ?? null,
+    lesson: lesson.value,
   };
   return { ok: true, value };
 }

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 
 const ROOMS: Readonly<Record<string, readonly string[]>> = {
   worker: ['base', 'run', 'judge', 'trial', 'weave'],
-  store: ['state', 'run', 'opening', 'beside', 'files', 'jobs', 'draft', 'page'],
+  store: ['state', 'run', 'opening', 'beside', 'files', 'jobs', 'lesson', 'draft', 'page'],
   ui: ['base', 'told', 'protocols', 'map', 'proof', 'panels', 'page', 'shell'],
 };
 const root = fileURLToPath(new URL('../../src/', import.meta.url));

@@ -80,7 +80,7 @@ const host = v.strictObject({
   queue: v.exactOptional(integer(0, LIMITS.queue)),
 });
 
-const mode = v.picklist(MODES);
+export const mode = v.picklist(MODES);
 const level = v.picklist([
   'ONE',
   'TWO',
@@ -198,7 +198,7 @@ const act: v.GenericSchema<unknown, Act> = v.variant('kind', [
   v.strictObject({ kind: v.literal('change'), key, change }),
 ]);
 
-const intervention: v.GenericSchema<unknown, Intervention> = v.variant('kind', [
+export const intervention: v.GenericSchema<unknown, Intervention> = v.variant('kind', [
   v.strictObject({
     kind: v.literal('cut'),
     at,
@@ -264,7 +264,7 @@ const invariant = v.strictObject({
   note: v.exactOptional(text),
 });
 
-const setting = v.strictObject({
+export const setting = v.strictObject({
   path: text,
   value: v.union([text, v.pipe(v.number(), v.finite('number')), v.boolean()]),
 });

@@ -72,6 +72,7 @@ export function offerOf(state: State, shown: Micros, hash: number | null, choice
     lock: choice.lock ?? state.lock,
     compare: state.lanes,
     shown: chosenSight(state),
+    lesson: state.lesson,
   };
   const { frontier } = state;
   const branches = choice.branches === false ? [] : othersOf(run, frontier, state.branches);

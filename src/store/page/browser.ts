@@ -47,6 +47,7 @@ export function createBrowserApp(): App {
         const address = new URL(window.location.href);
         // Whoever comes back comes for the run.
         address.searchParams.delete('lab');
+        address.searchParams.delete('learn');
         address.hash = fragment;
         window.history.replaceState(window.history.state, '', address);
       },
@@ -64,6 +65,7 @@ export function createBrowserApp(): App {
     workshop,
     embedded: asked.has('embed'),
     ...(asked.has('lab') && { panel: 'laboratory' }),
+    ...(asked.has('learn') && { panel: 'learn' }),
   });
   wish.addEventListener('change', () => app.actions.setReducedMotion(wish.matches));
   // Fired at once, also when a link is followed: no save can come between and write over its address.

@@ -103,7 +103,7 @@ class Application implements App {
     });
     this.actions = guarded(
       this.makeActions(),
-      () => this.state.lock !== 'none',
+      () => this.state.lock !== 'none' || this.state.stopAt !== null,
       () => this.session.say({ key: 'locked', parameters: {} }),
     );
     this.store.subscribe((now, before) => {
@@ -237,8 +237,8 @@ class Application implements App {
     this.director.leave();
     this.restoreMotion();
     this.replays.forget();
-    const { title, lock } = link;
-    this.patch({ playing: false, panel: null, title, lock, sent: null });
+    const { title, lock, lesson } = link;
+    this.patch({ playing: false, panel: null, title, lock, lesson, sent: null });
     // Whoever made it: from here on it is a run of this engine.
     const run = { ...link.run, engineRevision: ENGINE_REVISION };
     this.arrival.expect(link, run);
@@ -381,6 +381,7 @@ class Application implements App {
             this.patch({ notice: { key: 'told', parameters: { story } } });
           }
         }),
+      showRun: (run, at) => this.replays.show('run', { run, parked: [] }, at, { keep: false }),
       openFile: (text) => this.workshop.with(({ openText }) => this.run(openText(text))),
       openTextFile: async (file) => {
         const workshop = await this.workshop.fetch();

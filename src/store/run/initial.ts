@@ -100,7 +100,7 @@ export function restingSlice(scenario: Scenario): Slice {
 }
 
 /** A run that nobody lent. */
-export const OWN = { title: null, lock: 'none' } as const;
+export const OWN = { title: null, lock: 'none', lesson: null, stopAt: null } as const;
 
 export function initialState(
   saved: Omit<Choices, 'reducedMotion' | 'led'>,

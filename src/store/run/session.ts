@@ -299,8 +299,9 @@ export class Session {
     this.store.setState({ replaying: this.view.outdated ? 'bound' : 'slow' });
   }
 
-  private advance({ gate, hold, ahead }: Limits): void {
-    const { playing, scenario } = this.store.getState();
+  private advance({ gate: asked, hold, ahead }: Limits): void {
+    const { playing, scenario, stopAt } = this.store.getState();
+    const gate = stopAt ?? asked;
     // Without an outlook a hand has just acted or a run has just come: how fast, is not known yet.
     if (!playing || hold || this.view.way || !this.view.outlook || this.time >= gate) return;
     const moved = this.pacing.advance({

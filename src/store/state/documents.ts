@@ -1,8 +1,8 @@
 /** Runs as links and files. */
-import type { Run } from '../../engine/index.ts';
-import type { Lock } from '../../share/link.ts';
+import type { Micros, Run } from '../../engine/index.ts';
+import type { LessonPlace, Lock } from '../../share/link.ts';
 
-export type { Lock } from '../../share/link.ts';
+export type { LessonPlace, Lock } from '../../share/link.ts';
 
 /** A file as a browser hands it over: its size in bytes is known before any of it is read. */
 export interface TextFile {
@@ -38,6 +38,10 @@ export interface DocumentState {
   readonly lock: Lock;
   /** The run as a link brought it, until it is played from its start, closed or left. */
   readonly sent?: Run | null;
+  /** The lesson that is open, and the step. */
+  readonly lesson: LessonPlace | null;
+  /** While a lesson leads: time goes no further, and hands change nothing. */
+  readonly stopAt: Micros | null;
   /** The page stands inside somebody else's. */
   readonly embedded: boolean;
 }
@@ -49,6 +53,8 @@ export interface DocumentActions {
    * link that comes with a story plays at once, and the story is told.
    */
   readonly openLink: (fragment: string, story?: string) => void;
+  /** A lesson's run in the place of the one on screen; undo does not lead back. */
+  readonly showRun: (run: Run, playhead: Micros) => void;
   readonly openFile: (text: string) => void;
   /** The same of a file not yet read; one that is too large is not read at all. */
   readonly openTextFile: (file: TextFile) => Promise<void>;

@@ -36,6 +36,8 @@ export interface Screen {
    * seen, and nothing was done since.
    */
   readonly showing: { readonly id: string; readonly turn: number; readonly over: boolean } | null;
+  /** Who takes a clicker's presses in place of the run: a lesson. */
+  readonly leader?: ((direction: 1 | -1) => void) | undefined;
   /** A storm in the hand, not yet let go: how long it will last, in micros. */
   readonly storm: number | null;
   /** Single keys that do something else with the system on screen. */

@@ -98,6 +98,8 @@ function SystemPlace() {
   return <div className="system-place">{wanted && Plate && createElement(Plate)}</div>;
 }
 
+const loadLesson = () => import('../page/lesson/lesson.tsx');
+
 const BEFORE_VERDICT: readonly (Beat | null)[] = ['hello', 'agree', 'cut', 'parted', 'ask'];
 const BEFORE_RULE: readonly (Beat | null)[] = [...BEFORE_VERDICT, 'refused'];
 
@@ -121,10 +123,13 @@ function Stage({ map }: { readonly map: ReactNode }) {
   const replaying = useApp((state) => state.replaying);
   const comparing = useApp((state) => state.lanes.length > 0);
   const beside = useLate(comparing ? loadLanes : null, useActions().cannotOpen);
+  const learning = useApp((state) => state.lesson !== null);
+  const loaded = useLate(learning ? loadLesson : null, useActions().cannotOpen);
+  const lesson = learning && loaded;
   const place = (
     <div className="map">
       {map}
-      <Corner />
+      {lesson ? <lesson.Corner /> : <Corner />}
       <SystemPlace />
       <Trouble />
       <EndPlace />
@@ -146,7 +151,7 @@ function Stage({ map }: { readonly map: ReactNode }) {
           {still !== true && place}
           <section className="side" aria-label={words.app.column} inert={covered}>
             <Top />
-            <Caption />
+            {lesson ? <lesson.Column /> : <Caption />}
             <div className={come.rule ? 'part-rule' : 'part-rule later'}>
               {own ? <own.Rule /> : <Rule folded={beat === null} />}
             </div>
@@ -158,7 +163,7 @@ function Stage({ map }: { readonly map: ReactNode }) {
         </>
       )}
       <Toast />
-      <Bar />
+      {lesson ? <lesson.Bar /> : <Bar />}
       {/* Over a slow line the still's four maps come last: the words are there, and nothing moves. */}
       {still === true && place}
     </main>

@@ -7,7 +7,6 @@ import type { KeptEn } from '../kept/en.ts';
 const written = (it: KeptEn) => ({
   /** The menu, besides the rows that the panels bring along. */
   menu: {
-    learnMeans: 'The introduction, one press at a time',
     replay: 'Replay the introduction',
     /** The headings behind the door for engineers. */
     used: 'Used last',

@@ -7,7 +7,6 @@ import type { KeptHi } from '../kept/hi.ts';
 
 const written = (it: KeptHi): PanelMessages => ({
   menu: {
-    learnMeans: 'Intro, ek-ek step karke',
     replay: 'Intro phir dekhiye',
     used: 'Haal mein khole',
     look: 'Aur paas se dekhiye',

@@ -7,7 +7,6 @@ import type { KeptHi } from '../kept/hi.ts';
 
 const written = (it: KeptHi): PanelMessages => ({
   menu: {
-    learnMeans: 'इंट्रो, एक-एक स्टेप करके',
     replay: 'इंट्रो फिर देखिए',
     used: 'हाल में खोले',
     look: 'और पास से देखिए',

@@ -1,5 +1,6 @@
 /** Opens a trial: a worker that is asked once and, when it is done or nobody waits any more, closed. */
 import { closeWorker } from '../base/lifeline.ts';
+import type { FromExaminer, ToExaminer } from './examine.ts';
 import type { FromTrial, ToTrial } from './messages.ts';
 import { Worker } from '../base/trusted.ts';
 
@@ -10,11 +11,27 @@ export type OpenTrial = (
   died: () => void,
 ) => () => void;
 
+/** The same worker for lessons: it may be asked again and again, and answers in that order. */
+export type OpenExaminer = (
+  hear: (message: FromExaminer) => void,
+  died: () => void,
+) => { readonly ask: (question: ToExaminer) => void; readonly close: () => void };
+
 /** Relative to this file, so any sub-path serves. */
-export const openTrial: OpenTrial = (question, hear, died) => {
+function open(hear: (message: never) => void, died: () => void) {
   const worker = new Worker(new URL('./trial.worker.ts', import.meta.url), { type: 'module' });
-  worker.addEventListener('message', (event: MessageEvent<FromTrial>) => hear(event.data));
+  worker.addEventListener('message', (event) => hear(event.data as never));
   worker.addEventListener('error', died);
-  worker.postMessage(question, []);
-  return () => closeWorker(worker);
+  return {
+    ask: (question: ToTrial | ToExaminer) => worker.postMessage(question, []),
+    close: () => closeWorker(worker),
+  };
+}
+
+export const openExaminer: OpenExaminer = open;
+
+export const openTrial: OpenTrial = (question, hear, died) => {
+  const { ask, close } = open(hear, died);
+  ask(question);
+  return close;
 };

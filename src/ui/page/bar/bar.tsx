@@ -46,7 +46,7 @@ export function Bar() {
   );
 }
 
-function Tool(props: {
+export function Tool(props: {
   readonly icon: ToolKind;
   readonly label: string;
   readonly onClick: () => void;
@@ -69,7 +69,7 @@ function Tool(props: {
   );
 }
 
-function PlayTool({ className }: { readonly className?: string }) {
+export function PlayTool({ className }: { readonly className?: string }) {
   const words = useWords();
   const actions = useActions();
   const playing = useApp((state) => state.playing);

@@ -22,7 +22,7 @@ function Card() {
   const room = useScreen((state) => state.room);
   const first = useRef<HTMLButtonElement>(null);
   useEffect(() => first.current?.focus({ preventScroll: true }), []);
-  const leaveFor = (panel: 'editor' | 'systems') => () => {
+  const leaveFor = (panel: 'editor' | 'systems' | 'learn') => () => {
     actions.skipOpening();
     actions.openPanel(panel);
   };
@@ -53,7 +53,7 @@ function Card() {
               ref={alone ? first : null}
               type="button"
               className={alone ? 'button' : 'button quiet'}
-              onClick={actions.learnOpening}
+              onClick={leaveFor('learn')}
             >
               {words.doors.learn}
             </button>

@@ -51,7 +51,7 @@ export function Corner() {
   );
 }
 
-function LanguageMenu() {
+export function LanguageMenu() {
   const words = useWords();
   const [open, setOpen] = useState(false);
   const menu = useRef<HTMLDetailsElement>(null);

@@ -9,19 +9,12 @@ import { DeedRow, MenuRows } from './menu-rows.tsx';
 export function MorePanel() {
   const words = useWords();
   const says = usePanelWords();
-  const { openPanel, learnOpening } = useActions();
+  const { openPanel } = useActions();
   const shell = useShell();
   const leaveFor = (act: () => void) => () => {
     openPanel(null);
     act();
   };
-  const learn = (
-    <DeedRow
-      name={words.doors.learn}
-      means={says.menu.learnMeans}
-      onPress={leaveFor(learnOpening)}
-    />
-  );
   const isShown = useScreen(({ room }) => room);
   const room = isShown ? (
     <PanelRow panel="cap" row={ROWS.cap!} />
@@ -34,7 +27,7 @@ export function MorePanel() {
   );
   return (
     <Panel title={words.bar.more}>
-      <MenuRows place="first" below={{ editor: learn, break: room }} />
+      <MenuRows place="first" below={{ break: room }} />
     </Panel>
   );
 }

@@ -59,8 +59,9 @@ export function hearClicker(led: Led, leave: () => void): () => void {
     Escape: leave,
   };
   const actOf = (key: string): (() => void) | undefined => {
-    if (ON.has(key)) return () => readOn(app, 1) || goOn(led);
-    if (BACK.has(key)) return () => readOn(app, -1) || goBack(led);
+    const { leader } = screen.getState();
+    if (ON.has(key)) return () => readOn(app, 1) || (leader ? leader(1) : goOn(led));
+    if (BACK.has(key)) return () => readOn(app, -1) || (leader ? leader(-1) : goBack(led));
     return acts[key.length === 1 ? key.toLowerCase() : key];
   };
   const isTaken = ({ target, key }: KeyboardEvent): boolean => {

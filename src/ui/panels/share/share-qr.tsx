@@ -7,12 +7,12 @@ import { ToolIcon } from '../../base/icons/icons.tsx';
 /** Characters that every phone reads from a few metres; denser codes may fail. */
 const EASY = 500;
 /** The most that a code holds: version 40, least correction (ISO/IEC 18004, table 7). */
-const MOST = 2953;
+export const QR_MOST = 2953;
 /** White around it, in modules, without which readers do not find it. */
 const BORDER = 4;
 
 /** The address of a picture of it, its dark modules drawn run by run. */
-function pictureOf(url: string): string {
+export function pictureOf(url: string): string {
   const { size, data } = encode(url, { ecc: 'L', boostEcc: true, border: BORDER });
   const rows = data.map((row, y) => {
     const runs = row
@@ -39,7 +39,7 @@ export function QrCode(props: {
   const { url, onClose } = props;
   const says = props.says.qr;
   const dialog = useRef<HTMLDialogElement>(null);
-  const code = useMemo(() => (url.length > MOST ? null : pictureOf(url)), [url]);
+  const code = useMemo(() => (url.length > QR_MOST ? null : pictureOf(url)), [url]);
   useEffect(() => {
     if (dialog.current?.open === false) dialog.current.showModal();
   }, []);

@@ -4,6 +4,8 @@ import { useShallow } from 'zustand/shallow';
 import { loadShare } from '../../../words/load-share.ts';
 import type { ShareMessages } from '../../../words/load-share.ts';
 import { Keep } from '../export/keep.tsx';
+import { rows } from '../learn/rows.ts';
+import { PanelRow } from '../panel-row.tsx';
 import { useActions, useApp } from '../../base/context.ts';
 import { usePanelPart } from '../../base/late.ts';
 import { Panel } from '../../base/panel/panel.tsx';
@@ -63,6 +65,7 @@ function Share({ says }: { readonly says: ShareMessages }) {
           <ShareEmbed says={says} fragment={fragment} title={title} />
         </>
       )}
+      <PanelRow panel="maker" row={rows.maker} />
       <Keep says={says} open={tooLarge} />
       <Engineers says={says} fragment={fragment} />
     </Panel>

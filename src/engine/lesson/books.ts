@@ -1,0 +1,48 @@
+/** Which payments are in a balance: its versions, followed back to the one that the run began with. */
+import type { OperationRecord } from '../history/history.ts';
+import { INITIAL, amountOf } from '../model.ts';
+import type { Value } from '../model.ts';
+
+/** Steps of the search; each payment whose outcome is unknown is a fork in it. */
+const MOST_STEPS = 20_000;
+
+export const paidBy = ({ op }: OperationRecord): number =>
+  op.f === 'update' && op.change.kind === 'pay' ? op.change.amount : 0;
+
+const changeBy = (one: OperationRecord): number =>
+  one.op.f === 'update' && one.op.change.kind === 'add' ? amountOf(one.op.change) : -paidBy(one);
+
+/**
+ * Rupees of `client` that were taken on the way from `first` to `newest`. A confirmed payment says which
+ * version it saw. An unconfirmed one does not, and is placed by its amount. Null: that leaves it open.
+ */
+export function takenFrom(
+  client: number,
+  updates: readonly OperationRecord[],
+  first: number,
+  newest: Value,
+): number | null {
+  const byId = new Map(updates.map((one) => [one.id, one]));
+  const possible = updates.filter(({ outcome }) => outcome !== 'failed' && outcome !== 'declined');
+  const found = new Set<number>();
+  const open = [{ id: newest.id, balance: newest.data ?? 0, taken: 0, guessed: [] as number[] }];
+  for (let steps = 0; open.length > 0; steps++) {
+    if (steps > MOST_STEPS) return null;
+    const { id, balance, taken, guessed } = open.pop()!;
+    const one = byId.get(id);
+    if (id === INITIAL && balance === first) found.add(taken);
+    if (!one || (one.data !== undefined && one.data !== balance)) continue;
+    const back = {
+      balance: balance - changeBy(one),
+      taken: taken + (one.client === client ? paidBy(one) : 0),
+    };
+    if (one.seen) open.push({ ...back, id: one.seen.id, guessed });
+    else {
+      const used = [...guessed, id];
+      const parents = [INITIAL, ...possible.map((each) => each.id)];
+      for (const parent of parents.filter((each) => !used.includes(each)))
+        open.push({ ...back, id: parent, guessed: used });
+    }
+  }
+  return found.size === 1 ? [...found][0]! : null;
+}

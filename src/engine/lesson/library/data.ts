@@ -1,0 +1,128 @@
+/** Data that is no money: likes, seats, and the time of a train. */
+import { ms } from '../../scenario/common.ts';
+import type { Lesson } from '../types.ts';
+import { SEED, at, checks, cut, heal } from './acts.ts';
+
+const APART = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
+const SEATS = 'services.seats.keys.seats.kind';
+const strategy = (value: string) => [{ path: 'strategy', value }];
+
+export const likes: Lesson = {
+  version: 1,
+  id: 'likes',
+  run: { scenario: 'merging', seed: SEED },
+  starts: ms(2000),
+  steps: [
+    {
+      say: 'threeCities',
+      shown: { service: 'likes', key: 'likes' },
+      gate: 'hand',
+      acts: [at(0, cut(APART))],
+      plays: ms(4000),
+    },
+    {
+      say: 'short',
+      holds: [
+        ['delhi.answered', 'is', 100],
+        ['agree', 'is', false],
+      ],
+    },
+    {
+      say: 'repaired',
+      gate: 'hand',
+      acts: [at(0, heal(APART))],
+      plays: ms(3000),
+      bet: {
+        ask: 'howManyLost',
+        options: [
+          { say: 'twoCities', if: [['lost', '>=', 100]], reply: 'added' },
+          {
+            say: 'sameInstant',
+            if: [
+              ['lost', '>=', 1],
+              ['lost', '<=', 99],
+            ],
+            reply: 'noOrder',
+          },
+          { say: 'none', if: [['lost', 'is', 0]] },
+        ],
+      },
+    },
+    {
+      say: 'seats',
+      again: true,
+      // The sale begins at 12 s.
+      starts: ms(11_500),
+      run: { settings: [{ path: SEATS, value: 'counter' }] },
+      shown: { service: 'seats', key: 'seats' },
+      acts: [at(0, cut(APART))],
+      plays: ms(2000),
+      exercise: {
+        goal: [
+          ['oversold', 'is', 0],
+          ['placesSelling', 'is', 3],
+        ],
+        may: [],
+        hint: 'beforeTheCut',
+        space: [{ say: 'how', path: SEATS, values: ['counter', 'shares'] }],
+      },
+    },
+    { say: 'afterwards' },
+  ],
+};
+
+const NORTH = ['dadar-andheri'];
+const kabirLooks = checks('kabir', 'expected');
+
+export const boards: Lesson = {
+  version: 1,
+  id: 'boards',
+  run: { scenario: 'trains', settings: strategy('wait'), seed: SEED },
+  starts: ms(5000),
+  steps: [
+    {
+      say: 'line',
+      gate: 'hand',
+      acts: [at(0, cut(NORTH)), at(600, kabirLooks)],
+      plays: ms(7000),
+    },
+    { say: 'waits', holds: [['borivali.shows', 'is', null]] },
+    {
+      say: 'guesses',
+      run: { settings: strategy('guess') },
+      holds: [['borivali.missed', '>=', 1]],
+    },
+    {
+      say: 'controlOff',
+      again: true,
+      run: { settings: strategy('wait') },
+      gate: 'hand',
+      acts: [at(0, cut(['mumbai-central-dadar']))],
+      plays: ms(7000),
+      bet: {
+        ask: 'whatAtDadar',
+        options: [
+          { say: 'rightTime', if: [['dadar.missed', 'is', 0]], reply: 'lastNews' },
+          { say: 'pleaseWait', if: [['dadar.shows', 'is', null]], reply: 'threeOfFive' },
+          { say: 'lastBefore', if: [['dadar.missed', '>=', 1]] },
+        ],
+      },
+    },
+    {
+      say: 'withAge',
+      again: true,
+      starts: ms(25_000),
+      run: { interventions: [{ kind: 'cut', at: ms(5000), fibres: NORTH }] },
+      exercise: {
+        goal: [
+          ['oldestMs', '<=', 10_000],
+          ['borivali.answered', '>=', 33],
+        ],
+        may: [],
+        hint: 'between',
+        space: [{ say: 'aBoard', path: 'strategy', values: ['wait', 'guess', 'say-how-old'] }],
+      },
+    },
+    { say: 'afterwards' },
+  ],
+};

@@ -1,0 +1,153 @@
+/** What agreement costs, and what counting copies cannot buy. */
+import { ms } from '../../scenario/common.ts';
+import type { Lesson } from '../types.ts';
+import { ISLAND, STARTS, at, checks, cut, inMumbai, paid, pays, unanswered } from './acts.ts';
+
+const ONE_STORY = ['contradictions', 'is', 0] as const;
+
+export const sunny: Lesson = {
+  version: 1,
+  id: 'sunny',
+  run: inMumbai('ap', { path: 'crowd.size', value: 12 }),
+  starts: STARTS,
+  steps: [
+    { say: 'noCut', plays: ms(6000) },
+    { say: 'atOnce', holds: [['write.p50Ms', '<=', 9]] },
+    {
+      say: 'asksFirst',
+      again: true,
+      run: { mode: 'cp' },
+      plays: ms(6000),
+      bet: {
+        ask: 'howLong',
+        options: [
+          { say: 'asBefore', if: [['write.p50Ms', '<=', 9]], reply: 'thereAndBack' },
+          {
+            say: 'oneJourney',
+            if: [
+              ['write.p50Ms', '>=', 10],
+              ['write.p50Ms', '<=', 50],
+            ],
+            reply: 'twoJourneys',
+          },
+          { say: 'more', if: [['write.p50Ms', '>=', 51]] },
+        ],
+      },
+    },
+    { say: 'price', large: true, holds: [['dearerMs', '>=', 1]] },
+    { say: 'otherPrice', holds: [['before.contradictions', '>=', 1], ONE_STORY] },
+    {
+      say: 'quicker',
+      again: true,
+      run: { settings: [] },
+      exercise: {
+        goal: [paid('asha'), ['asha.waitedMs', '<=', 50]],
+        may: ['asha', 'move'],
+        hint: 'toTheLeader',
+        offers: ['worli', 'bkc', 'vashi'].map((host) => ({ kind: 'move', client: 'asha', host })),
+      },
+    },
+    { say: 'afterwards' },
+  ],
+};
+
+const [WRITE, READ] = ['services.main.write', 'services.main.read'];
+const levels = (write: number, read: number) => [
+  { path: WRITE, value: write },
+  { path: READ, value: read },
+];
+const COPIES = [1, 2, 3, 4, 5];
+const W_AND_R = [
+  { say: 'w', path: WRITE, values: COPIES },
+  { say: 'r', path: READ, values: COPIES },
+];
+
+export const quorum: Lesson = {
+  version: 1,
+  id: 'quorum',
+  run: inMumbai('tunable', ...levels(3, 3)),
+  starts: STARTS,
+  steps: [
+    { say: 'wAndR', gate: 'hand', acts: [at(0, cut(ISLAND))], plays: ms(1200) },
+    {
+      say: 'threeAndThree',
+      gate: 'hand',
+      acts: [at(0, pays('asha', 400)), at(150, pays('ravi', 300))],
+      plays: ms(400),
+    },
+    { say: 'southRefused', holds: [unanswered('asha'), paid('ravi')] },
+    {
+      say: 'oneAndFive',
+      again: true,
+      starts: ms(2200),
+      run: {
+        settings: levels(1, 5),
+        interventions: [{ kind: 'cut', at: STARTS, fibres: ISLAND }],
+      },
+      acts: [at(0, pays('asha', 400)), at(150, pays('ravi', 300))],
+      plays: ms(400),
+      bet: {
+        ask: 'whoCanPay',
+        options: [
+          { say: 'everybody', if: [paid('asha'), paid('ravi')], reply: 'readsFirst' },
+          { say: 'north', if: [unanswered('asha'), paid('ravi')], reply: 'mostNotAll' },
+          { say: 'nobody', if: [unanswered('asha'), unanswered('ravi')] },
+        ],
+      },
+    },
+    {
+      say: 'paySouth',
+      exercise: { goal: [paid('asha')], may: [], hint: 'twoCopies', space: W_AND_R },
+    },
+    {
+      say: 'andRight',
+      run: { settings: levels(2, 2) },
+      exercise: { goal: [paid('asha'), ONE_STORY], may: [], hint: 'tryAll', space: W_AND_R },
+    },
+    { say: 'afterwards' },
+  ],
+};
+
+export const lock: Lesson = {
+  version: 1,
+  id: 'lock',
+  run: inMumbai('tunable', ...levels(3, 3)),
+  starts: STARTS,
+  steps: [
+    {
+      say: 'overlap',
+      gate: 'hand',
+      acts: [at(0, pays('asha', 100)), at(120, checks('ravi'))],
+      plays: ms(300),
+    },
+    { say: 'seesNewest', holds: [['ravi.sees', 'is', 500]] },
+    {
+      say: 'sameInstant',
+      again: true,
+      gate: 'hand',
+      acts: [at(0, pays('asha', 400)), at(0, pays('ravi', 300))],
+      plays: ms(400),
+      bet: {
+        ask: 'whatTold',
+        options: [
+          {
+            say: 'oneDeclined',
+            if: [
+              ['paid', 'is', 1],
+              ['asha.says', 'in', ['ok', 'declined']],
+              ['ravi.says', 'in', ['ok', 'declined']],
+            ],
+            reply: 'notWrittenYet',
+          },
+          { say: 'bothPaid', if: [['paid', 'is', 2]] },
+          { say: 'oneWaits', if: [['waiting', '>=', 1]], reply: 'noLock' },
+        ],
+      },
+    },
+    {
+      say: 'onlyOne',
+      exercise: { goal: [['paid', 'is', 1], ONE_STORY], may: ['rule'], hint: 'oneOrder' },
+    },
+    { say: 'afterwards' },
+  ],
+};

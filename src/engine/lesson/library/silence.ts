@@ -1,0 +1,151 @@
+/** What cannot be told from outside: why a machine is silent, and which world one is in. */
+import { CITY_ACCESS, cable, ms } from '../../scenario/common.ts';
+import type { Scenario } from '../../scenario/types.ts';
+import type { Lesson } from '../types.ts';
+import { SEED, STARTS, at, checks, cut, inMumbai, paid, pays, unanswered } from './acts.ts';
+
+const ASHAS = 'nariman-point';
+const OTHERS = ['worli', 'bkc', 'andheri', 'vashi'];
+
+export const down: Lesson = {
+  version: 1,
+  id: 'down',
+  run: inMumbai('cp'),
+  starts: STARTS,
+  steps: [
+    {
+      say: 'stops',
+      gate: 'hand',
+      acts: [at(0, { kind: 'crash', host: 'bkc' }), at(1200, pays('asha', 100))],
+      plays: ms(1500),
+    },
+    { say: 'goesOn', holds: [paid('asha')] },
+    {
+      say: 'deaf',
+      again: true,
+      gate: 'hand',
+      acts: [
+        at(0, { kind: 'block', pairs: OTHERS.map((host) => [host, ASHAS]) }),
+        at(1200, pays('asha', 100)),
+      ],
+      plays: ms(1500),
+    },
+    { say: 'refuses', holds: [['asha.says', 'is', 'failed']] },
+    {
+      say: 'mute',
+      again: true,
+      gate: 'hand',
+      acts: [
+        at(0, { kind: 'block', pairs: OTHERS.map((host) => [ASHAS, host]) }),
+        at(1200, pays('asha', 100)),
+      ],
+      plays: ms(2300),
+      bet: {
+        ask: 'herPhone',
+        options: [
+          { say: 'failed', if: [['asha.says', 'is', 'failed']], reply: 'believes' },
+          { say: 'pending', if: [['asha.says', 'is', 'unknown']] },
+          { say: 'paid', if: [paid('asha')], reply: 'noYes' },
+        ],
+      },
+    },
+    {
+      say: 'stopThem',
+      again: true,
+      exercise: {
+        goal: [['largestSide', '<=', 2], ['nariman-point.runs', 'is', true], unanswered('asha')],
+        may: ['crash', 'restart', 'asha', 'ravi'],
+        hint: 'twoNoHarm',
+        offers: ['worli', 'bkc', 'vashi'].map((host) => ({ kind: 'crash', host })),
+      },
+    },
+    {
+      say: 'serveBoth',
+      again: true,
+      starts: ms(2500),
+      run: {
+        interventions: ['worli', 'bkc', 'vashi'].map((host) => ({ kind: 'crash', at: STARTS, host })),
+      },
+      acts: [at(0, pays('asha', 100)), at(200, pays('ravi', 300))],
+      plays: ms(500),
+      exercise: { goal: [paid('asha'), paid('ravi')], may: ['rule'], hint: 'otherRule' },
+    },
+    { say: 'afterwards' },
+  ],
+};
+
+const CITIES = [
+  { id: 'mumbai', lon: 72.8777, lat: 19.076 },
+  { id: 'delhi', lon: 77.209, lat: 28.6139 },
+];
+const CABLE = ['mumbai-delhi'];
+
+/** The least that the theorem needs: two copies and one cable. */
+const twoCities: Scenario = {
+  version: 1,
+  name: 'two-cities',
+  duration: ms(60_000),
+  detectionDelay: ms(200),
+  sites: CITIES,
+  fibres: [cable('mumbai-delhi', 'mumbai', 'delhi', 19_500, 20_500)],
+  hosts: CITIES.map(({ id }) => ({ id, site: id })),
+  services: {
+    main: { mode: 'ap', switchable: true, hosts: ['mumbai', 'delhi'], initial: { wallet: 500 } },
+  },
+  clients: ['asha', 'ravi'].map((id, index) => ({
+    id,
+    site: CITIES[index]!.id,
+    service: 'main',
+    host: CITIES[index]!.id,
+    access: CITY_ACCESS,
+    deadline: ms(1000),
+    key: 'wallet',
+  })),
+  cuts: [],
+  timeline: [],
+};
+
+const NONE = ['faultless', 'is', 0] as const;
+
+export const beat: Lesson = {
+  version: 1,
+  id: 'beat',
+  run: { scenario: twoCities, seed: SEED },
+  starts: STARTS,
+  steps: [
+    { say: 'twoMachines', gate: 'hand', acts: [at(0, cut(CABLE))], plays: ms(100) },
+    {
+      say: 'shePays',
+      gate: 'hand',
+      acts: [at(0, pays('asha', 400)), at(100, checks('ravi'))],
+      plays: ms(200),
+    },
+    {
+      say: 'sheDoesNot',
+      again: true,
+      acts: [at(0, cut(CABLE)), at(200, checks('ravi'))],
+      plays: ms(300),
+      holds: [['delhi.shows', 'is', 'before.delhi.shows']],
+    },
+    {
+      say: 'youAnswer',
+      bet: {
+        ask: 'canYou',
+        options: [
+          { say: 'ifItWaits', if: [['faultless.waiting', '>=', 1]], reply: 'asLongAs' },
+          {
+            say: 'ifIGuess',
+            if: [
+              ['faultless', '>=', 1],
+              ['faultless.waiting', 'is', 0],
+            ],
+            reply: 'bothWorlds',
+          },
+          { say: 'no', if: [NONE] },
+        ],
+      },
+    },
+    { say: 'choose', exercise: { goal: [['faultless', '>=', 1]], may: [], answers: true } },
+    { say: 'afterwards' },
+  ],
+};

@@ -1,0 +1,70 @@
+/** The closed list of readings: what each is about, and in which unit it counts. */
+import { INVARIANTS } from '../measure/invariants.ts';
+import type { Scenario } from '../scenario/types.ts';
+
+/** `held`: whatever the key holds, rupees of a wallet. */
+export type ReadingUnit = 'outcome' | 'held' | 'count' | 'percent' | 'ms' | 'truth';
+
+export const READINGS = {
+  says: { of: 'client', unit: 'outcome' },
+  sees: { of: 'client', unit: 'held' },
+  told: { of: 'client', unit: 'held' },
+  taken: { of: 'client', unit: 'held' },
+  waitedMs: { of: 'client', unit: 'ms' },
+  shows: { of: 'host', unit: 'held' },
+  runs: { of: 'host', unit: 'truth' },
+  missed: { of: 'host', unit: 'count' },
+  answered: { of: 'site', unit: 'percent' },
+  sold: { of: 'site', unit: 'count' },
+  largestSide: { of: 'run', unit: 'count' },
+  deciding: { of: 'run', unit: 'count' },
+  contradictions: { of: 'run', unit: 'count' },
+  stale: { of: 'run', unit: 'count' },
+  oldestMs: { of: 'run', unit: 'ms' },
+  lost: { of: 'run', unit: 'count' },
+  lostToClock: { of: 'run', unit: 'count' },
+  agree: { of: 'run', unit: 'truth' },
+  paid: { of: 'run', unit: 'count' },
+  waiting: { of: 'run', unit: 'count' },
+  placesSelling: { of: 'run', unit: 'count' },
+  oversold: { of: 'run', unit: 'count' },
+  'write.p50Ms': { of: 'run', unit: 'ms' },
+  'read.p50Ms': { of: 'run', unit: 'ms' },
+  dearerMs: { of: 'run', unit: 'ms' },
+  faultless: { of: 'run', unit: 'count' },
+  'faultless.waiting': { of: 'run', unit: 'count' },
+  broken: { of: 'promise', unit: 'count' },
+} as const satisfies Record<string, { readonly of: string; readonly unit: ReadingUnit }>;
+
+export type ReadingKind = keyof typeof READINGS;
+
+export interface Reading {
+  readonly kind: ReadingKind;
+  /** Id of the client, host, site or promise; '' of the run. */
+  readonly subject: string;
+  /** Of the run that was left. */
+  readonly before: boolean;
+}
+
+const BEFORE = 'before.';
+const isKind = (name: string): name is ReadingKind => Object.hasOwn(READINGS, name);
+
+/** Null: no reading is called so. */
+export function readingOf(name: string): Reading | null {
+  const before = name.startsWith(BEFORE);
+  const own = before ? name.slice(BEFORE.length) : name;
+  if (isKind(own)) return READINGS[own].of === 'run' ? { kind: own, subject: '', before } : null;
+  const [first = '', second = '', ...more] = own.split('.');
+  if (more.length > 0) return null;
+  if (first === 'broken') return { kind: first, subject: second, before };
+  const isOwned = isKind(second) && !['run', 'promise'].includes(READINGS[second].of);
+  return isOwned ? { kind: second, subject: first, before } : null;
+}
+
+/** Whether the scenario has what it is about. */
+export function isReadable({ kind, subject }: Reading, scenario: Scenario): boolean {
+  const { of } = READINGS[kind];
+  if (of === 'run') return true;
+  if (of === 'promise') return INVARIANTS.some((name) => name === subject);
+  return scenario[`${of}s`].some(({ id }) => id === subject);
+}

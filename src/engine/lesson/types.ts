@@ -1,0 +1,113 @@
+/** A lesson as data: a run, steps, words. It has no code, and no field that says which option is right. */
+import type { Micros } from '../model.ts';
+import type { Intervention, Looked, Run } from '../scenario/types.ts';
+
+/** What a reading comes to; null: there is nothing to read yet, or no answer was given. */
+export type ReadingValue = number | string | boolean | null;
+
+/** Readings by name. */
+export type Readings = Readonly<Record<string, ReadingValue>>;
+
+/** On the right a text that is no outcome of an operation names another reading. */
+export type Condition =
+  | readonly [reading: string, is: 'is' | '>=' | '<=', to: ReadingValue]
+  | readonly [reading: string, is: 'in', among: readonly ReadingValue[]];
+
+type Untimed<Act> = Act extends Intervention ? Omit<Act, 'at'> : never;
+
+/** An intervention without its moment. */
+export type LessonDeed = Untimed<Intervention>;
+/** `after`: from the beginning of its step. */
+export type LessonAct = LessonDeed & { readonly after: Micros };
+
+export interface BetOption {
+  /** A key of `words`; absent: the page says its first condition, in the reader's language. */
+  readonly say?: string;
+  /** It is right if all of these hold at the end of the step. */
+  readonly if: readonly Condition[];
+  /** Said to whoever chose it, if it was wrong. */
+  readonly reply?: string;
+}
+
+export interface Bet {
+  /** Absent: the page names the first reading. */
+  readonly ask?: string;
+  readonly options: readonly BetOption[];
+}
+
+/** A setting that the reader chooses, and that the page can try out by itself. */
+export interface Dimension {
+  readonly say: string;
+  readonly path: string;
+  readonly values: readonly (string | number)[];
+}
+
+export interface Exercise {
+  readonly goal: readonly Condition[];
+  /** Kinds of intervention, clients whose phones may be used, and `rule`; absent: all of them. */
+  readonly may?: readonly string[];
+  /** How many acts at most. */
+  readonly hands?: number;
+  readonly hint?: string;
+  /** Acts that get a button of their own. */
+  readonly offers?: readonly LessonDeed[];
+  readonly space?: readonly Dimension[];
+  /** The reader answers for two machines; see worlds.ts. */
+  readonly answers?: true;
+}
+
+/** `interventions`: what has happened before the lesson begins. */
+export type LessonRun = Pick<Run, 'scenario' | 'mode' | 'seed'> &
+  Partial<Pick<Run, 'settings' | 'interventions'>>;
+
+export interface LessonStep {
+  /** Its caption: a key of `words`; absent: the page names its acts. */
+  readonly say?: string;
+  /** The caption is set as large as the page allows. */
+  readonly large?: true;
+  /** From zero, under the same weather. */
+  readonly again?: true;
+  /** What differs from here on. Without `again` the acts so far are played under it. */
+  readonly run?: Partial<LessonRun>;
+  /** Where it begins; absent: where the last one ended, and with `again` at the lesson's `starts`. */
+  readonly starts?: Micros;
+  /** What signs, phones and readings are about from here on. */
+  readonly shown?: Looked;
+  /** Time holds until the reader makes the first act. */
+  readonly gate?: 'hand';
+  readonly acts?: readonly LessonAct[];
+  /** Model time until the step holds. */
+  readonly plays?: Micros;
+  /** Without these, at the end of the step, its caption would be untrue. */
+  readonly holds?: readonly Condition[];
+  readonly bet?: Bet;
+  readonly exercise?: Exercise;
+}
+
+/** Texts by their keys. `title` names the lesson; `{reading}` is filled in, if the step `holds` it. */
+export type LessonWords = Readonly<Record<string, string>>;
+
+export interface Lesson {
+  readonly version: 1;
+  readonly id: string;
+  readonly run: LessonRun;
+  /** The moment at which the first step begins. */
+  readonly starts: Micros;
+  readonly steps: readonly LessonStep[];
+  /** By language. Built-in lessons have theirs in the page's catalogues. */
+  readonly words?: Readonly<Partial<Record<'en' | 'hi-Latn' | 'hi', LessonWords>>>;
+}
+
+/** What a lesson may ask for at most. */
+export const LESSON_LIMITS = {
+  steps: 24,
+  acts: 32,
+  options: 4,
+  conditions: 6,
+  offers: 6,
+  dimensions: 2,
+  values: 8,
+  words: 200,
+  /** Characters of one text. */
+  text: 240,
+} as const;

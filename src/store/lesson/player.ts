@@ -1,0 +1,299 @@
+/**
+ * Plays a lesson on the page's own run: puts each step's run on screen, lets time go to the step's end, and has
+ * a worker mark it. Which lesson and step are open is part of the application's state, and so of its address.
+ */
+import { createStore } from 'zustand/vanilla';
+import type { StoreApi } from 'zustand/vanilla';
+import { isSameRun, parseLesson, scenesOf } from '../../engine/index.ts';
+import type { Lesson, LessonStep, Parsed, Scene } from '../../engine/index.ts';
+import { openExaminer } from '../../worker/trial/client.ts';
+import type { OpenExaminer } from '../../worker/trial/client.ts';
+import { OPENING_SCENARIO } from '../run/first-run.ts';
+import type { App } from '../state/app.ts';
+import type { LessonPlace, State } from '../state/state.ts';
+import { CLOSED, UNTRIED, stepOf } from './progress.ts';
+import type { Progress, Unplayable } from './progress.ts';
+import { inquire } from './questions.ts';
+import { referee } from './referee.ts';
+import { NUMBERED, builtInLesson, stopsOf } from './talks.ts';
+import type { Stop } from './talks.ts';
+
+function lessonAt({ of }: LessonPlace): Parsed<Lesson> {
+  if (typeof of !== 'string') return parseLesson(of);
+  const value = builtInLesson(of);
+  const parameters = { what: 'lesson', id: of.slice(0, 40) };
+  const problem = { kind: 'unknown-reference', path: 'lesson', parameters } as const;
+  return value ? { ok: true, value } : { ok: false, problem };
+}
+
+export const placeOf = (lesson: Lesson, step: number, talk = 0): LessonPlace => ({
+  of: builtInLesson(lesson.id) === lesson ? lesson.id : lesson,
+  step,
+  talk,
+});
+
+/** It only says what the step before came to. */
+const isRemark = (step: LessonStep): boolean =>
+  !(step.plays || step.again || step.run || step.bet || step.exercise) && step.holds !== undefined;
+
+/** Whether time has to pass for the reader's acts to come to anything. */
+const needsTime = ({ exercise }: LessonStep): boolean =>
+  exercise?.may?.some((free) => free !== 'rule') ?? true;
+
+export class Player {
+  readonly store: StoreApi<Progress> = createStore<Progress>(() => CLOSED);
+  readonly open: OpenExaminer;
+  private readonly app: App;
+  /** What this player has put into the application's state; any other came with a link. */
+  private place: LessonPlace | null = null;
+  private endWalk: (() => void) | null = null;
+  /** What ends the work for the step on screen. */
+  private ends: (() => void)[] = [];
+  private madeOf: Pick<State, 'run' | 'playhead'> | null = null;
+  /** The player itself is changing the application. */
+  private isActing = false;
+
+  constructor(app: App, open: OpenExaminer) {
+    this.app = app;
+    this.open = open;
+    app.store.subscribe((now, before) => this.hear(now, before));
+    queueMicrotask(() => this.arrive());
+  }
+
+  private get now(): Progress {
+    return this.store.getState();
+  }
+
+  private get scene(): Scene {
+    return this.now.scenes[this.now.step]!;
+  }
+
+  /** The browser's Back leads to the run that was on screen. */
+  start({ lesson, step }: Stop, talk = 0): void {
+    if (this.app.store.getState().lesson === null) this.app.actions.openStage(OPENING_SCENARIO);
+    this.app.actions.openPanel(null);
+    this.take(lesson, talk);
+    this.go(step);
+  }
+
+  /** Of a lesson that is being made: leaving it leads back to its run, and to the form. */
+  tryOut(lesson: Lesson): void {
+    const { run, playhead } = this.app.store.getState();
+    this.start({ lesson, step: 0 });
+    this.madeOf = { run, playhead };
+  }
+
+  /** The run stays, and is the reader's own. */
+  leave(): void {
+    const { madeOf, app } = this;
+    app.store.setState({ lesson: null, stopAt: null, notice: null });
+    if (!madeOf) return;
+    app.actions.showRun(madeOf.run, madeOf.playhead);
+    app.actions.openPanel('maker');
+  }
+
+  choose(option: number): void {
+    const isOpen = this.now.phase === 'waiting' && stepOf(this.now)?.bet?.options[option];
+    if (isOpen) this.store.setState({ chosen: option });
+  }
+
+  /** Where the one button leads from a step that is over, and Back; null: nowhere. */
+  beside(direction: 1 | -1): Stop | null {
+    const { lesson, step, talk } = this.now;
+    if (!lesson) return null;
+    const stops = stopsOf(talk);
+    const here = stops.findIndex((stop) => stop.lesson === lesson && stop.step === step);
+    if (here >= 0) return stops[here + direction] ?? null;
+    if (lesson.steps[step + direction]) return { lesson, step: step + direction };
+    const next = direction > 0 && NUMBERED.includes(lesson) && NUMBERED[NUMBERED.indexOf(lesson) + 1];
+    return next ? { lesson: next, step: 0 } : null;
+  }
+
+  /** The one button: plays the step, skips to its end, or goes on. */
+  on(): void {
+    const { phase, lesson, unplayable } = this.now;
+    if (!lesson || unplayable) this.leave();
+    else if (phase === 'waiting') this.play();
+    else if (phase === 'playing') this.app.actions.look(this.scene.until);
+    else this.move(1);
+  }
+
+  back(): void {
+    if (!this.now.unplayable) this.move(-1);
+  }
+
+  /** The step from its beginning. */
+  again(): void {
+    this.go(this.now.step);
+  }
+
+  trySpace(): void {
+    const { lesson, step, cells } = this.now;
+    if (!lesson || cells) return;
+    this.store.setState({ cells: [] });
+    const line = inquire(this.open, { kind: 'space', lesson, step }, (answer) => {
+      if (answer.kind !== 'cell') this.refuse({ kind: 'failed' });
+      else this.store.setState({ cells: [...(this.now.cells ?? []), answer.cell] });
+    });
+    this.ends.push(line.close);
+  }
+
+  /** One of the answers for two machines, by its position. */
+  answer(position: number): void {
+    this.store.setState({ tried: [...this.now.tried.filter((one) => one !== position), position] });
+  }
+
+  private move(direction: 1 | -1): void {
+    const stop = this.beside(direction);
+    if (stop) {
+      this.take(stop.lesson, this.now.talk);
+      this.go(stop.step);
+    } else if (direction < 0) this.again();
+    else if (typeof this.place?.of === 'string') this.app.actions.openPanel('card');
+    else this.leave();
+  }
+
+  /** Has all its steps marked, unless it is the one that is open. */
+  private take(lesson: Lesson, talk: number): void {
+    if (lesson === this.now.lesson && !this.now.unplayable) {
+      this.store.setState({ talk });
+      return;
+    }
+    this.close();
+    this.store.setState({ lesson, talk, scenes: scenesOf(lesson) });
+    const { close } = inquire(this.open, { kind: 'walk', lesson }, (answer) => {
+      if (answer.kind !== 'marked') return this.refuse({ kind: 'failed' });
+      const { marked } = answer;
+      const step = this.now.marks.length;
+      this.store.setState({ marks: [...this.now.marks, marked] });
+      if (step === lesson.steps.length - 1) close();
+      if (lesson.steps[step]!.bet && marked.right.length !== 1)
+        this.refuse({ kind: 'bet', step, marked });
+      else if (step === this.now.step) this.trySeeds();
+    });
+    this.endWalk = close;
+  }
+
+  /** `keep`: the run on screen is somebody's try at the step's exercise. */
+  private go(index: number, keep = false): void {
+    const { store, actions } = this.app;
+    const { lesson, scenes, talk, visit } = this.now;
+    const [step, scene] = [lesson!.steps[index]!, scenes[index]!];
+    for (const end of this.ends.splice(0)) end();
+    this.isActing = true;
+    this.place = placeOf(lesson!, index, talk);
+    this.store.setState({ ...UNTRIED, step: index, visit: visit + 1 });
+    const fresh = { notice: null, sent: null, moment: null, playing: false };
+    store.setState({ ...fresh, lesson: this.place, stopAt: scene.from });
+    const { run, playhead } = store.getState();
+    const isThere = isSameRun(run, scene.run) && playhead === scene.from;
+    if (!keep && !isThere) actions.showRun(scene.run, scene.from);
+    if (scene.shown) actions.lookAt(scene.shown);
+    this.isActing = false;
+    if (keep) this.finish(false);
+    else if (!step.gate && !step.bet) this.play();
+  }
+
+  private play(): void {
+    const { from, until } = this.scene;
+    if (from === until) {
+      this.finish();
+      return;
+    }
+    this.store.setState({ phase: 'playing' });
+    this.app.store.setState({ stopAt: until, playing: true, notice: null });
+  }
+
+  private finish(mayPlay = true): void {
+    const { app, open, scene } = this;
+    const step = stepOf(this.now)!;
+    const { exercise } = step;
+    const next = this.beside(1);
+    this.store.setState({ phase: 'over' });
+    const isFree = exercise !== undefined && !exercise.answers;
+    app.store.setState({
+      stopAt: isFree ? null : scene.until,
+      playing: isFree && mayPlay && needsTime(step),
+      cameFrom: null,
+    });
+    if (isFree) {
+      const failed = (): void => this.refuse({ kind: 'failed' });
+      this.ends.push(referee({ app, open, exercise, scene, tell: this.store.setState, failed }));
+    } else if (step.bet) this.trySeeds();
+    else if (step.gate && next?.lesson === this.now.lesson && isRemark(next.lesson.steps[next.step]!))
+      this.go(next.step);
+  }
+
+  /** Once a bet is over and marked. */
+  private trySeeds(): void {
+    const { lesson, step, phase, marks } = this.now;
+    const right = marks[step]?.right[0];
+    if (!lesson || phase !== 'over' || right === undefined) return;
+    const line = inquire(this.open, { kind: 'seeds', lesson, step, right }, (answer) => {
+      if (answer.kind === 'seeds') this.store.setState({ seeds: answer });
+    });
+    this.ends.push(line.close);
+  }
+
+  private refuse(unplayable: Unplayable): void {
+    this.stopWork();
+    this.store.setState({ unplayable });
+    this.app.actions.play(false);
+  }
+
+  private stopWork(): void {
+    this.endWalk?.();
+    for (const end of this.ends.splice(0)) end();
+  }
+
+  private close(): void {
+    this.stopWork();
+    this.madeOf = null;
+    this.store.setState({ ...CLOSED, visit: this.now.visit }, true);
+  }
+
+  /** Takes up the place that a link has brought, or lets go of a lesson that was left. */
+  private arrive(): void {
+    const { lesson: place, run, playhead } = this.app.store.getState();
+    if (place === this.place) return;
+    this.place = place;
+    this.close();
+    if (!place) return;
+    const read = lessonAt(place);
+    if (!read.ok) {
+      this.app.store.setState({ sent: null });
+      this.refuse({ kind: 'unfit', problem: read.problem });
+      return;
+    }
+    this.take(read.value, place.talk);
+    const step = Math.min(place.step, read.value.steps.length - 1);
+    const { run: set, until } = this.now.scenes[step]!;
+    const { exercise } = read.value.steps[step]!;
+    this.go(step, !!exercise && !exercise.answers && (playhead > until || !isSameRun(run, set)));
+  }
+
+  private hear(now: State, before: State): void {
+    if (this.isActing) return;
+    // A link puts its run on screen right after its lesson.
+    if (now.lesson !== before.lesson) queueMicrotask(() => this.arrive());
+    if (now.lesson !== this.place || !this.now.lesson || this.now.unplayable) return;
+    const { actions } = this.app;
+    const { stopAt, playhead } = now;
+    if (now.lanes.length > 0 && now.lanes !== before.lanes) actions.compare([]);
+    if (stopAt === null) return;
+    // Keys can start a run again, or step through it.
+    if (now.run !== before.run && !isSameRun(now.run, this.scene.run)) this.again();
+    else if (playhead > stopAt && playhead !== before.playhead) actions.look(stopAt);
+    else if (this.now.phase === 'playing' && playhead === stopAt && this.app.frame()?.time === stopAt)
+      this.finish();
+  }
+}
+
+const players = new WeakMap<App, Player>();
+
+/** The application's one player. */
+export function playerOf(app: App, open = openExaminer): Player {
+  let player = players.get(app);
+  if (!player) players.set(app, (player = new Player(app, open)));
+  return player;
+}

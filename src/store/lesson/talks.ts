@@ -1,0 +1,45 @@
+/** Talks for a hall: the parts of built-in lessons that a clicker leads through, in their order. */
+import { LESSONS } from '../../engine/index.ts';
+import type { Lesson } from '../../engine/index.ts';
+
+export const TALKS = [10, 20, 45] as const;
+export type Talk = (typeof TALKS)[number];
+
+export const builtInLesson = (id: string): Lesson | undefined =>
+  LESSONS.find((lesson) => lesson.id === id);
+
+/** The introduction with bets is for halls; alone, people have seen it already. */
+export const NUMBERED: readonly Lesson[] = LESSONS.filter(({ id }) => id !== 'story');
+
+/** The rows of the teacher's sheet, with their minutes in each talk; 0: left out. */
+export const SHEET = [
+  { id: 'cut', lesson: 'story', steps: [0, 1], minutes: [2, 2, 3] },
+  { id: 'pay', lesson: 'story', steps: [2], minutes: [2, 2, 3] },
+  { id: 'repair', lesson: 'story', steps: [3, 4, 5], minutes: [2, 3, 4] },
+  { id: 'likes', lesson: 'likes', steps: [0, 1, 2, 4], minutes: [0, 3, 6] },
+  { id: 'pending', lesson: 'pending', steps: [0, 1, 2, 4], minutes: [0, 4, 6] },
+  { id: 'sunny', lesson: 'sunny', steps: [0, 1, 2, 3], minutes: [2, 3, 5] },
+  { id: 'lose', lesson: 'always', steps: [4], minutes: [0, 0, 5] },
+  { id: 'levels', lesson: 'quorum', steps: [4], minutes: [0, 0, 5] },
+  { id: 'beat', lesson: 'beat', steps: [0, 1, 2, 3, 4, 5], minutes: [0, 0, 5] },
+  { id: 'card', lesson: null, steps: [], minutes: [2, 3, 3] },
+] as const;
+
+export type SheetRow = (typeof SHEET)[number];
+
+export interface Stop {
+  readonly lesson: Lesson;
+  readonly step: number;
+}
+
+export const minutesOf = (row: SheetRow, talk: number): number =>
+  row.minutes[TALKS.findIndex((each) => each === talk)] ?? 0;
+
+export const rowsOf = (talk: number): readonly SheetRow[] =>
+  SHEET.filter((row) => minutesOf(row, talk) > 0);
+
+export const stopsIn = ({ lesson, steps }: SheetRow): readonly Stop[] =>
+  steps.map((step) => ({ lesson: builtInLesson(lesson!)!, step }));
+
+/** None of a number that is no talk. */
+export const stopsOf = (talk: number): readonly Stop[] => rowsOf(talk).flatMap(stopsIn);

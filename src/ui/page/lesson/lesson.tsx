@@ -1,0 +1,169 @@
+/** A lesson on the page: what stands in the places of the caption, the map's corner and the bar. */
+import { useEffect } from 'react';
+import { useShallow } from 'zustand/shallow';
+import { readingsIn } from '../../../store/lesson/form.ts';
+import { stepOf } from '../../../store/lesson/progress.ts';
+import type { Progress, Unplayable } from '../../../store/lesson/progress.ts';
+import { loadProblems } from '../../../words/load-problems.ts';
+import { problemText } from '../../../words/problems.ts';
+import { useApp, useShell } from '../../base/context.ts';
+import { LanguageChips } from '../../base/language-chips.tsx';
+import { useLate } from '../../base/late.ts';
+import { useLessonTongue, usePlayer, useProgress } from '../../panels/learn/kit.ts';
+import type { Spoken } from '../../panels/learn/kit.ts';
+import { readingText, stepText } from '../../told/lesson-text.ts';
+import { LanguageMenu } from '../top/top.tsx';
+import { Options, Result } from './bet.tsx';
+import { Desk } from './desk.tsx';
+import type { StepProps } from './step.ts';
+import { Task } from './task.tsx';
+import { useLessonKeys } from './use-lesson-keys.ts';
+import './lesson.css';
+
+export { LessonBar as Bar } from './lesson-bar.tsx';
+
+export function Corner() {
+  const tongue = useLessonTongue();
+  return (
+    <div className="corner only-phone">
+      <LanguageMenu />
+      {tongue && <Leave tongue={tongue} />}
+    </div>
+  );
+}
+
+function Leave({ tongue }: Spoken) {
+  const player = usePlayer();
+  return (
+    <button type="button" className="chip skip" onClick={() => player.leave()}>
+      {tongue.says.lesson.leave}
+    </button>
+  );
+}
+
+export function Column() {
+  const tongue = useLessonTongue();
+  const progress = useProgress();
+  const { lesson, unplayable } = progress;
+  const step = stepOf(progress);
+  useLessonKeys();
+  usePhones(progress);
+  useLedNotice(tongue?.says.lesson.led);
+  if (!tongue) return null;
+  return (
+    <>
+      <div className="top only-wide lesson-top">
+        <LanguageChips />
+        <Leave tongue={tongue} />
+      </div>
+      {unplayable ? (
+        <Refusal tongue={tongue} unplayable={unplayable} />
+      ) : (
+        lesson && step && <Step {...{ tongue, progress, lesson, step }} />
+      )}
+    </>
+  );
+}
+
+/** What stands below the caption; the style sheet makes room for it. */
+function belowOf({ step, progress: { phase } }: StepProps) {
+  if (step.bet && phase !== 'playing') return phase === 'waiting' ? 'bet' : 'result';
+  if (!step.exercise || phase !== 'over') return 'nothing';
+  return step.exercise.answers ? 'desk' : 'task';
+}
+
+function Step(props: StepProps) {
+  const { tongue, progress, lesson, step } = props;
+  const { says } = tongue;
+  const scenario = useApp((state) => state.scenario);
+  const marked = progress.marks[progress.step];
+  const below = belowOf(props);
+  const caption = stepText(tongue, { lesson, step, scenario }, marked?.readings ?? null);
+  const isSaid = progress.scenes[progress.step]?.part === 'say';
+  const isUntrue = progress.phase === 'over' && marked?.holds === false;
+  const may = step.exercise?.may;
+  return (
+    <div
+      className="lesson"
+      data-below={below}
+      data-large={step.large}
+      data-rule={may?.includes('rule') ?? true}
+      data-phones={may?.some((free) => scenario.clients.some(({ id }) => id === free)) ?? true}
+    >
+      <div className="lesson-said" aria-live="polite" aria-atomic="true">
+        {below === 'result' ? (
+          <Result {...props} />
+        ) : (
+          <p className="lesson-caption">
+            {isSaid && <small>{says.lesson.sayIt} </small>}
+            {caption}
+          </p>
+        )}
+        {isUntrue && (
+          <p className="lesson-otherwise">
+            <b>{says.lesson.otherwise}</b>{' '}
+            {readingsIn(step.holds ?? [])
+              .map((name) => readingText(tongue, name, marked.readings))
+              .join(' · ')}
+          </p>
+        )}
+      </div>
+      {below === 'bet' && <Options key={progress.visit} {...props} />}
+      {below === 'task' && <Task key={progress.visit} {...props} />}
+      {below === 'desk' && <Desk key={progress.visit} {...props} />}
+    </div>
+  );
+}
+
+function Refusal({ tongue, unplayable }: Spoken & { readonly unplayable: Unplayable }) {
+  const { lesson: says } = tongue.says;
+  const problems = useLate(loadProblems);
+  const why = (): string | null => {
+    if (unplayable.kind === 'failed') return says.failed;
+    if (unplayable.kind === 'unfit') {
+      const { problem } = unplayable;
+      return problems && problemText(problems, { ...problem, field: problem.path });
+    }
+    const { readings, right } = unplayable.marked;
+    const read = Object.keys(readings).map((name) => readingText(tongue, name, readings));
+    return `${says.notOne({ step: unplayable.step + 1, right: right.length })} ${read.join(' · ')}`;
+  };
+  return (
+    <div className="lesson" data-below="refusal">
+      <div className="lesson-said" role="alert">
+        <p className="lesson-caption">{says.refused}</p>
+        <p className="lesson-otherwise">{why()}</p>
+      </div>
+    </div>
+  );
+}
+
+/** The phones on screen are those that the lesson has used, with the amounts they paid last. */
+function usePhones({ lesson, step }: Progress): void {
+  const { screen } = useShell();
+  const clients = useApp(useShallow((state) => state.slice.phones.map(({ client }) => client)));
+  useEffect(() => {
+    const asked = (lesson?.steps.slice(0, step + 1) ?? [])
+      .flatMap(({ acts = [] }) => acts)
+      .flatMap((act) => (act.kind === 'invoke' ? [act] : []));
+    const amounts = asked.flatMap(({ client, act }) =>
+      act.kind === 'change' && act.change.kind === 'pay' ? [[client, act.change.amount]] : [],
+    );
+    const used = clients.filter((client) => asked.some((act) => act.client === client));
+    const [first = '', second = ''] = clients.length > 2 ? used : [];
+    screen.setState({ amounts: Object.fromEntries(amounts), cards: [first, second] });
+  }, [screen, lesson, step, clients]);
+}
+
+/** A hand that is refused while the lesson leads is told why, not that the run is lent. */
+function useLedNotice(story: string | undefined): void {
+  const { store } = useShell().app;
+  useEffect(
+    () =>
+      store.subscribe(({ notice, stopAt }) => {
+        if (story !== undefined && stopAt !== null && notice?.key === 'locked')
+          store.setState({ notice: { key: 'told', parameters: { story } } });
+      }),
+    [store, story],
+  );
+}

@@ -1,0 +1,36 @@
+/** Keys of a lesson: Enter is the one button, a digit bets, and a clicker leads on and back. */
+import { useEffect } from 'react';
+import { stepOf } from '../../../store/lesson/progress.ts';
+import { useShell } from '../../base/context.ts';
+import { usePlayer } from '../../panels/learn/kit.ts';
+
+/** They have a use of their own for Enter. */
+const CONTROLS = 'button, a, input, select, summary, [role=button], [tabindex="0"]';
+
+export function useLessonKeys(): void {
+  const { app, screen } = useShell();
+  const player = usePlayer();
+  useEffect(() => {
+    const onKeyDown = (event: KeyboardEvent): void => {
+      const { panel, singleKeys } = app.store.getState();
+      const { key, target, repeat } = event;
+      if (panel !== null || repeat || event.ctrlKey || event.metaKey || event.altKey) return;
+      const progress = player.store.getState();
+      const isBet = stepOf(progress)?.bet !== undefined && progress.phase === 'waiting';
+      const on = (kinds: string): boolean => target instanceof Element && !!target.closest(kinds);
+      if (isBet && singleKeys && /^[1-9]$/.test(key)) player.choose(Number(key) - 1);
+      // An option that is chosen already has nothing more to do with it.
+      else if (key === 'Enter' && (!on(CONTROLS) || on('.lesson-options [aria-pressed=true]')))
+        player.on();
+      else return;
+      event.preventDefault();
+    };
+    // Before the page's own keys, to which digits are cuts.
+    document.addEventListener('keydown', onKeyDown, true);
+    screen.setState({ leader: (direction) => (direction > 0 ? player.on() : player.back()) });
+    return () => {
+      document.removeEventListener('keydown', onKeyDown, true);
+      screen.setState({ leader: undefined });
+    };
+  }, [app, screen, player]);
+}

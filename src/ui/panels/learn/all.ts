@@ -1,0 +1,6 @@
+/** The panels that every learner meets: one file to fetch. */
+export { CardPanel } from './card.tsx';
+export { CellsPanel } from './cells-panel.tsx';
+export { InterviewPanel } from './interview-panel.tsx';
+export { LearnPanel } from './learn-panel.tsx';
+export { PartsPanel } from './parts-panel.tsx';

@@ -1,0 +1,57 @@
+/** For a class: a talk that a clicker leads through, the teacher's sheet, and the handout. */
+import { useState } from 'react';
+import type { Lesson } from '../../../engine/index.ts';
+import { TALKS, stopsOf } from '../../../store/lesson/talks.ts';
+import { useShell } from '../../base/context.ts';
+import { Panel } from '../../base/panel/panel.tsx';
+import { titleOf } from '../../told/lesson-text.ts';
+import { enterRoom } from '../room/room.ts';
+import { Handout, Sheet } from './handout.tsx';
+import { useLessonTongue, usePlayer, useProgress } from './kit.ts';
+import './learn.css';
+
+const wholeOf = (lesson: Lesson) => lesson.steps.map((_, step) => ({ lesson, step }));
+
+export function HallPanel() {
+  const tongue = useLessonTongue();
+  const shell = useShell();
+  const player = usePlayer();
+  const { lesson, talk: running } = useProgress();
+  // 0: the lesson that is open.
+  const [talk, setTalk] = useState<number>(lesson ? running : 20);
+  const [printed, setPrinted] = useState<{ readonly forTeacher: boolean } | null>(null);
+  if (!tongue) return null;
+  const { hall: says } = tongue.says;
+  const stops = talk === 0 && lesson ? wholeOf(lesson) : stopsOf(talk);
+  const start = (): void => {
+    player.start(stops[0]!, talk);
+    enterRoom(shell);
+  };
+  return (
+    <Panel title={says.title}>
+      <fieldset className="learn-lengths">
+        <legend>{says.length}</legend>
+        {[...TALKS, ...(lesson ? [0] : [])].map((n) => (
+          <label key={n} className="choice">
+            <input type="radio" name="talk" checked={n === talk} onChange={() => setTalk(n)} />
+            {n === 0 ? titleOf(tongue, lesson!) : says.minutes({ n })}
+          </label>
+        ))}
+      </fieldset>
+      <p>{says.how}</p>
+      <div className="panel-buttons learn-buttons">
+        <button type="button" className="button" onClick={start}>
+          {says.start}
+        </button>
+        {[false, true].map((forTeacher) => (
+          <button key={String(forTeacher)} type="button" className="button quiet" onClick={() => setPrinted({ forTeacher })}>
+            {forTeacher ? says.printOwn : says.print}
+          </button>
+        ))}
+      </div>
+      <p className="second">{says.before}</p>
+      {talk > 0 && !shell.screen.getState().room && <Sheet tongue={tongue} talk={talk} />}
+      {printed && <Handout {...{ tongue, talk, stops, asked: printed }} />}
+    </Panel>
+  );
+}

@@ -1,0 +1,13 @@
+import type { Panels } from '../record.ts';
+
+const all = () => import('./all.ts');
+
+export const panels: Panels = {
+  learn: { fetch: async () => (await all()).LearnPanel },
+  card: { fetch: async () => (await all()).CardPanel },
+  interview: { fetch: async () => (await all()).InterviewPanel },
+  parts: { fetch: async () => (await all()).PartsPanel },
+  cells: { fetch: async () => (await all()).CellsPanel },
+  hall: { fetch: async () => (await import('./hall-panel.tsx')).HallPanel },
+  maker: { fetch: async () => (await import('./maker-panel.tsx')).MakerPanel },
+};

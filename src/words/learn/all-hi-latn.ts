@@ -1,0 +1,6 @@
+/** One file to fetch. */
+import { hiLatn as card } from '../card/hi-latn.ts';
+import { hiLatn as lessons } from '../lessons/hi-latn.ts';
+import { hiLatn as around } from './hi-latn.ts';
+
+export const all = { ...around, ...card, lessons };
