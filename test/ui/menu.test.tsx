@@ -21,7 +21,7 @@ it('shows six ways on at first, and one door to all else', async () => {
   expect(titles(screen.getByRole('dialog', { name: 'More' }))).toEqual([
     'Systems',
     'Own system',
-    'Learn it step by step',
+    'Learn',
     'Break more',
     'Show it to a room',
     'This page',

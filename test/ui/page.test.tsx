@@ -342,11 +342,12 @@ describe('the doors of the end card', () => {
     expect(house.state()).toMatchObject({ beat: 'hello', led: false, sound: false });
   });
 
-  it('Learn it step by step starts over, one step per press of Enter', async () => {
+  it('Learn has the introduction again, one step per press of Enter', async () => {
     const house = await openHouse();
     playThrough(house);
     await screen.findByRole('dialog', {}, SOON);
     click('Learn it step by step');
+    fireEvent.click(await screen.findByText('The introduction, one press at a time', {}, SOON));
     house.until(({ asked }) => asked === 'next');
     expect(house.state().reducedMotion).toBe(true);
     expect(screen.getByRole('button', { name: 'Next' })).toBeVisible();

@@ -161,7 +161,9 @@ const READ: Readonly<Record<ReadingKind, Read>> = {
     const looks = seen.simulation.looks(seen.service, seen.key);
     return copiesOf(seen).filter(({ replica }) => looks[replica.slot]).length;
   },
-  contradictions: ({ measures }) => measures.violations.length,
+  // As the page's meter counts: of payments from one version each takes part.
+  contradictions: ({ measures: { violations } }) =>
+    new Set(violations.flatMap((one) => (one.kind === 'fork' ? one.versions : [one.blame]))).size,
   stale: ({ measures }) => measures.staleReads,
   oldestMs: ({ measures }) => millis(measures.stale.worstT),
   lost: ({ measures }) => measures.lostWrites.length + (measures.lost ?? 0),

@@ -36,7 +36,9 @@ const deed = v.pipe(
   v.looseObject({ at: may(v.never()) }),
   v.transform((fields): unknown => ({ ...fields, at: 1 })),
   intervention,
-  v.transform(({ at: _, ...rest }: Intervention) => rest),
+  v.transform((act: Intervention) => {
+ const { at: _, ...rest } = act;
+ return rest; }),
 );
 
 const run = {
@@ -130,7 +132,8 @@ function checkFields({ acts = [], plays = 0, ...step }: LessonStep, scene: Scene
   if (step.bet && step.exercise) return refused('contradicts', 'bet', either('exercise'));
   if (step.gate && acts.length === 0) return refused('missing', 'acts');
   const late = acts.findIndex(({ after }) => after >= plays);
-  if (late >= 0) return refused('contradicts', `acts.${late}.after`, { with: 'plays', how: 'above' });
+  if (late >= 0)
+    return refused('contradicts', `acts.${late}.after`, { with: 'plays', how: 'above' });
   if (scene.until <= LIMITS.played) return null;
   const expected = `<=${LIMITS.played - scene.from} µs`;
   return refused('out-of-range', 'plays', { expected, received: String(plays) });

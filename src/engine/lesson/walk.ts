@@ -58,7 +58,10 @@ export class Reader {
 
 /** All answers that a person can give for two machines, each judged in both worlds. */
 export interface Desk extends Stakes {
-  readonly judged: readonly { readonly answers: Answers; readonly worlds: readonly WorldJudged[] }[];
+  readonly judged: readonly {
+    readonly answers: Answers;
+    readonly worlds: readonly WorldJudged[];
+  }[];
 }
 
 /** A step at its end. */

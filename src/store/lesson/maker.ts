@@ -1,7 +1,15 @@
 /** From a run and what a teacher wrote under its acts to a lesson. Options are what other runs would give. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import { MODES, OUTCOMES, READINGS, allMet, isMet, parseLesson, readingOf } from '../../engine/index.ts';
+import {
+  MODES,
+  OUTCOMES,
+  READINGS,
+  allMet,
+  isMet,
+  parseLesson,
+  readingOf,
+} from '../../engine/index.ts';
 import type {
   Condition,
   Intervention,
@@ -70,6 +78,7 @@ export interface Made {
 
 export const GOALS = 3;
 const OPTIONS = 3;
+const OF_RUN = ['contradictions', 'lost', 'stale', 'agree', 'largestSide', 'deciding', 'write.p50Ms'];
 /** A phone's deadline has passed by then. */
 const SHORTEST_END: Micros = 1_200_000;
 /** Time in which nobody acted is played for so long, and the rest of it skipped. */
@@ -99,14 +108,15 @@ export function subjectsOf({ run, scenario }: Material, from: Micros): readonly 
       : [],
   );
   const { service, settings, kept } = lookedAt(scenario);
-  const ofPhones = kept === 'rupees' ? ['says', 'sees', 'told', 'taken', 'waitedMs'] : ['says', 'sees'];
+  const ofPhones =
+    kept === 'rupees' ? ['says', 'sees', 'told', 'taken', 'waitedMs'] : ['says', 'sees'];
   const phones = scenario.clients.filter((one) => one.service === service && one.key !== undefined);
   return [
     ...new Set([
       ...asked,
       ...settings.hosts.map((host) => `${host}.shows`),
       ...phones.flatMap(({ id }) => ofPhones.map((kind) => `${id}.${kind}`)),
-      ...['contradictions', 'lost', 'stale', 'agree', 'largestSide', 'deciding', 'write.p50Ms'],
+      ...OF_RUN,
     ]),
   ];
 }
@@ -121,7 +131,9 @@ export function choicesOf(name: string): readonly ReadingValue[] | null {
 /** The run, then the same hands under the other rules, and with each named cut in the place of its own. */
 function variantsOf({ run, scenario }: Material): readonly Run[] {
   const isSwitchable = lookedAt(scenario).settings.switchable === true;
-  const rules = isSwitchable ? MODES.map((mode) => switched(run, mode, [], scenario.shown).run) : [];
+  const rules = isSwitchable
+    ? MODES.map((mode) => switched(run, mode, [], scenario.shown).run)
+    : [];
   const first = run.interventions.find(({ kind }) => kind === 'cut');
   const cuts = (first ? scenario.cuts : []).map(({ fibres }) => ({
     ...run,
@@ -136,7 +148,9 @@ function variantsOf({ run, scenario }: Material): readonly Run[] {
 function optionsOf(reading: string, values: readonly ReadingValue[]): readonly Offered[] {
   const [own = null] = values;
   const known = [...new Set([...values, ...(choicesOf(reading) ?? [])])].slice(0, OPTIONS);
-  const sorted = known.toSorted((a, b) => String(a).localeCompare(String(b), 'en', { numeric: true }));
+  const sorted = known.toSorted((a, b) =>
+    String(a).localeCompare(String(b), 'en', { numeric: true }),
+  );
   const conditions = sorted.map((value): Condition => [reading, 'is', value]);
   if (known.length === 1) {
     // No other run comes out otherwise: then less, or more.
@@ -159,7 +173,9 @@ interface Stretch {
 /** A hand with a sentence or a question begins a step; the others play with it. */
 function stretchesOf({ run }: Material, { acts }: Draft): readonly Stretch[] {
   const hands = handsOf(run);
-  const firsts = hands.filter(({ at }, index) => index === 0 || acts[at]?.say.trim() || acts[at]?.bet);
+  const firsts = hands.filter(
+    ({ at }, index) => index === 0 || acts[at]?.say.trim() || acts[at]?.bet,
+  );
   return firsts.map(({ at }, index) => {
     const next = firsts[index + 1]?.at ?? RUN_END + 1;
     const own = hands.filter((hand) => hand.at >= at && hand.at < next);
@@ -204,16 +220,29 @@ export async function makeLesson(
   const steps: LessonStep[] = [];
   for (const { from, until, hands } of stretches) {
     const { say, bet } = draft.acts[from + 1] ?? {};
-    const acts = hands.flatMap((hand) => hand.acts).map(({ at, ...act }) => ({ after: at - from - 1, ...act }));
-    const step = { ...said('say', say), starts: from, gate: 'hand', acts, plays: until - from } as const;
+    const acts = hands
+      .flatMap((hand) => hand.acts)
+      .map(({ at, ...act }) => ({ after: at - from - 1, ...act }));
+    const step = {
+      ...said('say', say),
+      starts: from,
+      gate: 'hand',
+      acts,
+      plays: until - from,
+    } as const;
     if (!bet) {
       steps.push(step);
       continue;
     }
     const sittings = variantsOf(material).map((one) => ({ run: one, until, shown }));
-    const values = (await read(open, material, bet.reading, sittings)).map((one) => one[bet.reading] ?? null);
+    const values = (await read(open, material, bet.reading, sittings)).map(
+      (one) => one[bet.reading] ?? null,
+    );
     const offered = (options[from + 1] = optionsOf(bet.reading, values));
-    const all = offered.map(({ id, condition }) => ({ if: [condition], ...said('reply', bet.replies[id]) }));
+    const all = offered.map(({ id, condition }) => ({
+      if: [condition],
+      ...said('reply', bet.replies[id]),
+    }));
     steps.push({ ...step, bet: { ...said('ask', bet.ask), options: all } });
   }
   const ends = [
@@ -222,8 +251,14 @@ export async function makeLesson(
   ];
   const goals = draft.task?.goals ?? [];
   const both = await Promise.all(goals.map(({ reading }) => read(open, material, reading, ends)));
-  const [now, atStart] = [0, 1].map((end): Readings => Object.assign({}, ...both.map((one) => one[end])));
-  const goal = goals.map(({ reading, is, to = now![reading] ?? null }): Condition => [reading, is, to]);
+  const [now, atStart] = [0, 1].map((end): Readings =>
+    Object.assign({}, ...both.map((one) => one[end])),
+  );
+  const goal = goals.map(({ reading, is, to = now![reading] ?? null }): Condition => [
+    reading,
+    is,
+    to,
+  ]);
   if (draft.task) steps.push({ ...said('say', draft.task.say), again: true, exercise: { goal } });
   if (draft.closing.trim() !== '') steps.push(said('say', draft.closing));
   const { interventions: _, engineRevision: __, ...written } = run;

@@ -32,9 +32,13 @@ export const placeOf = (lesson: Lesson, step: number, talk = 0): LessonPlace => 
   talk,
 });
 
-/** It only says what the step before came to. */
+/** It only says something: the run stays as it is. */
 const isRemark = (step: LessonStep): boolean =>
-  !(step.plays || step.again || step.run || step.bet || step.exercise) && step.holds !== undefined;
+  !(step.plays || step.again || step.run || step.bet || step.exercise || step.starts);
+
+/** After a hand's step it follows without a press: it tells what came of that, or asks for the next hand. */
+const follows = (step: LessonStep): boolean =>
+  step.gate ? !(step.again || step.run || step.bet) : isRemark(step) && step.holds !== undefined;
 
 /** Whether time has to pass for the reader's acts to come to anything. */
 const needsTime = ({ exercise }: LessonStep): boolean =>
@@ -105,7 +109,8 @@ export class Player {
     const here = stops.findIndex((stop) => stop.lesson === lesson && stop.step === step);
     if (here >= 0) return stops[here + direction] ?? null;
     if (lesson.steps[step + direction]) return { lesson, step: step + direction };
-    const next = direction > 0 && NUMBERED.includes(lesson) && NUMBERED[NUMBERED.indexOf(lesson) + 1];
+    const next =
+      direction > 0 && NUMBERED.includes(lesson) && NUMBERED[NUMBERED.indexOf(lesson) + 1];
     return next ? { lesson: next, step: 0 } : null;
   }
 
@@ -146,8 +151,11 @@ export class Player {
   private move(direction: 1 | -1): void {
     const stop = this.beside(direction);
     if (stop) {
+      const step = stop.lesson.steps[stop.step]!;
+      // The last word is said over what the reader has made.
+      const isAfterTask = direction > 0 && stop.lesson === this.now.lesson && this.now.solution;
       this.take(stop.lesson, this.now.talk);
-      this.go(stop.step);
+      this.go(stop.step, !!isAfterTask && isRemark(step) && !step.holds);
     } else if (direction < 0) this.again();
     else if (typeof this.place?.of === 'string') this.app.actions.openPanel('card');
     else this.leave();
@@ -174,7 +182,7 @@ export class Player {
     this.endWalk = close;
   }
 
-  /** `keep`: the run on screen is somebody's try at the step's exercise. */
+  /** `keep`: the run on screen is somebody's try at an exercise. */
   private go(index: number, keep = false): void {
     const { store, actions } = this.app;
     const { lesson, scenes, talk, visit } = this.now;
@@ -183,9 +191,9 @@ export class Player {
     this.isActing = true;
     this.place = placeOf(lesson!, index, talk);
     this.store.setState({ ...UNTRIED, step: index, visit: visit + 1 });
-    const fresh = { notice: null, sent: null, moment: null, playing: false };
-    store.setState({ ...fresh, lesson: this.place, stopAt: scene.from });
     const { run, playhead } = store.getState();
+    const fresh = { notice: null, sent: null, moment: null, playing: false };
+    store.setState({ ...fresh, lesson: this.place, stopAt: keep ? playhead : scene.from });
     const isThere = isSameRun(run, scene.run) && playhead === scene.from;
     if (!keep && !isThere) actions.showRun(scene.run, scene.from);
     if (scene.shown) actions.lookAt(scene.shown);
@@ -212,7 +220,7 @@ export class Player {
     this.store.setState({ phase: 'over' });
     const isFree = exercise !== undefined && !exercise.answers;
     app.store.setState({
-      stopAt: isFree ? null : scene.until,
+      ...(isFree && { stopAt: null }),
       playing: isFree && mayPlay && needsTime(step),
       cameFrom: null,
     });
@@ -220,7 +228,11 @@ export class Player {
       const failed = (): void => this.refuse({ kind: 'failed' });
       this.ends.push(referee({ app, open, exercise, scene, tell: this.store.setState, failed }));
     } else if (step.bet) this.trySeeds();
-    else if (step.gate && next?.lesson === this.now.lesson && isRemark(next.lesson.steps[next.step]!))
+    else if (
+      step.gate &&
+      next?.lesson === this.now.lesson &&
+      follows(next.lesson.steps[next.step]!)
+    )
       this.go(next.step);
   }
 
@@ -284,7 +296,11 @@ export class Player {
     // Keys can start a run again, or step through it.
     if (now.run !== before.run && !isSameRun(now.run, this.scene.run)) this.again();
     else if (playhead > stopAt && playhead !== before.playhead) actions.look(stopAt);
-    else if (this.now.phase === 'playing' && playhead === stopAt && this.app.frame()?.time === stopAt)
+    else if (
+      this.now.phase === 'playing' &&
+      playhead === stopAt &&
+      this.app.frame()?.time === stopAt
+    )
       this.finish();
   }
 }

@@ -17,7 +17,14 @@ interface Match {
 }
 
 /** Until the returned function is called. One question at a time: a slow device is asked less often. */
-export function referee({ app: { store }, open, exercise, scene, tell, failed }: Match): () => void {
+export function referee({
+  app: { store },
+  open,
+  exercise,
+  scene,
+  tell,
+  failed,
+}: Match): () => void {
   let asked: Pick<State, 'run' | 'playhead'> | null = null;
   let isWaiting = false;
   let solution: Attempt['solution'] = null;
@@ -40,7 +47,8 @@ export function referee({ app: { store }, open, exercise, scene, tell, failed }:
     const { readings } = answer;
     const conduct = conductIn(exercise, scene.run, asked.run);
     // Before the step's own acts are over, too little has happened to judge.
-    const solves = asked.playhead >= scene.until && !conduct.foul && allMet(exercise.goal, readings);
+    const solves =
+      asked.playhead >= scene.until && !conduct.foul && allMet(exercise.goal, readings);
     if (solution?.run !== asked.run) solution = solves ? asked : null;
     tell({ live: { readings, conduct }, solution });
     look();

@@ -270,6 +270,12 @@ class Application implements App {
     this.patch({ reducedMotion: this.reducedMotion });
   }
 
+  private startOpening(reducedMotion: boolean): void {
+    this.patch({ reducedMotion });
+    this.replays.forget();
+    this.director.start(OPENING_SEED);
+  }
+
   private proceed(): void {
     if (this.state.asked === 'doors') this.freePlay();
     else {
@@ -352,17 +358,9 @@ class Application implements App {
       },
       proceed: () => this.proceed(),
       skipOpening: () => this.freePlay(),
-      startOpening: () => {
-        this.restoreMotion();
-        this.replays.forget();
-        this.director.start(OPENING_SEED);
-      },
-      learnOpening: () => {
-        // Step by step is the same act with each hop drawn still and a Next to press.
-        this.patch({ reducedMotion: true });
-        this.replays.forget();
-        this.director.start(OPENING_SEED);
-      },
+      startOpening: () => this.startOpening(this.reducedMotion),
+      // Step by step is the same act with each hop drawn still and a Next to press.
+      learnOpening: () => this.startOpening(true),
       anotherSeed: () => this.replays.anotherSeed(),
       openPanel: (panel, operations) => {
         const show = (): void => this.patch({ panel, listed: operations ?? [] });

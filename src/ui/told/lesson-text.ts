@@ -25,7 +25,11 @@ export interface LessonTongue {
 }
 
 /** In the reader's language if its author wrote it so, else as it was written; null: there is no such text. */
-export function textOf(tongue: LessonTongue, lesson: Lesson, key: string | undefined): string | null {
+export function textOf(
+  tongue: LessonTongue,
+  lesson: Lesson,
+  key: string | undefined,
+): string | null {
   if (key === undefined) return null;
   const ours: Readonly<Record<string, Readonly<Record<string, string>>>> = tongue.says.lessons;
   const { words = {} } = lesson;
@@ -92,7 +96,11 @@ export const askText = (tongue: LessonTongue, lesson: Lesson, bet: Bet): string 
   textOf(tongue, lesson, bet.ask) ?? `${readingName(tongue, bet.options[0]!.if[0]![0])}?`;
 
 /** What a button says that does it. */
-export function deedText({ words, says }: LessonTongue, scenario: Scenario, deed: LessonDeed): string {
+export function deedText(
+  { words, says }: LessonTongue,
+  scenario: Scenario,
+  deed: LessonDeed,
+): string {
   const { deeds } = says;
   if (deed.kind === 'invoke') {
     const name = personName(words, deed.client);
@@ -110,13 +118,20 @@ export function deedText({ words, says }: LessonTongue, scenario: Scenario, deed
   if (deed.kind === 'block') return deeds.block;
   if (!('host' in deed)) return deeds.other;
   const name = placeName(words, deed.host);
-  if (deed.kind === 'move') return deeds.move({ name: personName(words, deed.client), place: name });
+  if (deed.kind === 'move')
+    return deeds.move({ name: personName(words, deed.client), place: name });
   if (deed.kind === 'skew' && deed.offset > 0) return deeds.ahead({ name });
-  return deed.kind === 'crash' || deed.kind === 'restart' ? deeds[deed.kind]({ name }) : deeds.other;
+  return deed.kind === 'crash' || deed.kind === 'restart'
+    ? deeds[deed.kind]({ name })
+    : deeds.other;
 }
 
 /** The one button of a step that waits for a hand. */
-export function gateText(tongue: LessonTongue, scenario: Scenario, { acts = [] }: LessonStep): string {
+export function gateText(
+  tongue: LessonTongue,
+  scenario: Scenario,
+  { acts = [] }: LessonStep,
+): string {
   const payments = acts.filter((act) => act.kind === 'invoke' && act.act.kind === 'change');
   const areBoth = payments.length === 2 && acts.length === 2;
   return areBoth ? tongue.says.deeds.bothPay : deedText(tongue, scenario, acts[0]!);

@@ -7,31 +7,61 @@ interface Named {
 const readings = {
   says: [(p: Named) => `${p.name}’s payment`, 'What the phone was told of its last payment.'],
   sees: [(p: Named) => `${p.name} sees`, 'What the phone’s last check returned.'],
-  told: [(p: Named) => `Confirmed to ${p.name}`, 'All payments for which this phone was told: Paid.'],
-  taken: [(p: Named) => `Taken for ${p.name}`, 'This phone’s payments that are in the newest balance, confirmed or not.'],
+  told: [
+    (p: Named) => `Confirmed to ${p.name}`,
+    'All payments for which this phone was told: Paid.',
+  ],
+  taken: [
+    (p: Named) => `Taken for ${p.name}`,
+    'This phone’s payments that are in the newest balance, confirmed or not.',
+  ],
   waitedMs: [(p: Named) => `${p.name} waited`, 'From the tap to the answer, for the last payment.'],
   shows: [(p: Named) => `${p.name} shows`, 'What its sign shows now.'],
   runs: [(p: Named) => `${p.name} is running`, 'Whether this machine is up.'],
-  missed: [(p: Named) => `Updates that ${p.name} lacks`, 'Changes that were asked for after the one its sign shows.'],
-  answered: [(p: Named) => `Answered in ${p.name}`, 'Share of the requests made there since the last cut that got an answer.'],
+  missed: [
+    (p: Named) => `Updates that ${p.name} lacks`,
+    'Changes that were asked for after the one its sign shows.',
+  ],
+  answered: [
+    (p: Named) => `Answered in ${p.name}`,
+    'Share of the requests made there since the last cut that got an answer.',
+  ],
   sold: [(p: Named) => `Sold in ${p.name}`, 'The sum of all that was confirmed there.'],
   largestSide: [() => 'Copies on the largest side', 'Running copies that whole cables still join.'],
-  deciding: [() => 'Copies that can answer', 'Running copies that reach as many others as the rule asks for.'],
-  contradictions: [() => 'Contradictions', 'How often the checker found answers that no single order explains.'],
+  deciding: [
+    () => 'Copies that can answer',
+    'Running copies that reach as many others as the rule asks for.',
+  ],
+  contradictions: [
+    () => 'Answers that contradict',
+    'Answers that the checker can fit into no single order.',
+  ],
   stale: [() => 'Out-of-date answers', 'Checks that missed a change which was already confirmed.'],
   oldestMs: [() => 'Longest out of date', 'The longest that any answer had been out of date.'],
   lost: [() => 'Confirmed, then lost', 'Confirmed changes that no copy has any more.'],
-  lostToClock: [() => 'Lost to an earlier payment', 'Confirmed changes replaced by an earlier one, whose clock ran ahead.'],
+  lostToClock: [
+    () => 'Lost to an earlier payment',
+    'Confirmed changes replaced by an earlier one, whose clock ran ahead.',
+  ],
   agree: [() => 'Copies agree', 'Whether all running copies hold the same.'],
   paid: [() => 'Payments confirmed', 'Payments of all phones that were told: Paid.'],
   waiting: [() => 'Phones still waiting', 'Taps that have no answer yet.'],
   placesSelling: [() => 'Places that sell', 'Places where at least one sale was confirmed.'],
   oversold: [() => 'Promised twice', 'What was confirmed beyond all there was.'],
-  'write.p50Ms': [() => 'A payment takes', 'The median of all confirmed payments, from tap to answer.'],
+  'write.p50Ms': [
+    () => 'A payment takes',
+    'The median of all confirmed payments, from tap to answer.',
+  ],
   'read.p50Ms': [() => 'A check takes', 'The median of all answered checks, from tap to answer.'],
   dearerMs: [() => 'A payment takes longer by', 'Its median, less the median of the run before.'],
-  faultless: [() => 'Faultless answers', 'Of all six pairs of answers, those that answer everybody and fit one story in both worlds.'],
-  'faultless.waiting': [() => 'Faultless by waiting', 'Faultless pairs in which the second machine gives no answer.'],
+  faultless: [
+    () => 'Faultless answers',
+    'Of all six pairs of answers, those that answer everybody and fit one story in both worlds.',
+  ],
+  'faultless.waiting': [
+    () => 'Faultless by waiting',
+    'Faultless pairs in which the second machine gives no answer.',
+  ],
   broken: [(p: Named) => `Promise “${p.name}” broken`, 'How often this run broke it.'],
 } satisfies Record<string, readonly [(p: Named) => string, string]>;
 
@@ -134,7 +164,8 @@ export const en = {
   maker: {
     title: 'Make one from this run',
     means: 'Your cuts and taps become a lesson that you share as a link',
-    empty: 'Your acts become the steps, and there are none yet. Close this, cut a cable, let somebody pay, and come back.',
+    empty:
+      'Your acts become the steps, and there are none yet. Close this, cut a cable, let somebody pay, and come back.',
     inLesson: 'Leave the lesson first: then the run is yours to build on.',
     name: 'Title',
     lead: 'Write a sentence under each act. An act without one plays with the act before it.',
@@ -160,7 +191,8 @@ export const en = {
     share: 'Share the lesson',
     tryIt: 'Try it',
     save: 'Save as a file',
-    tooMany: (p: { steps: number; acts: number }) => `A lesson holds ${p.steps} steps at most, and a step ${p.acts} acts.`,
+    tooMany: (p: { steps: number; acts: number }) =>
+      `A lesson holds ${p.steps} steps at most, and a step ${p.acts} acts.`,
     tooLong: 'It is too long for a link. Send the file; Learn opens it.',
   },
 };

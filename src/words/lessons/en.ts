@@ -4,7 +4,8 @@ export const en = {
     title: 'Right, or nothing',
     aim: 'It refuses where it must, and only there',
     five: 'Five copies keep one wallet. Three must agree before anybody is answered. Let Asha pay.',
-    agreed: 'Her payment went to the leader, the copy with the flag. Once three had it, she was told: Paid.',
+    agreed:
+      'Her payment went to the leader, the copy with the flag. Once three had it, she was told: Paid.',
     cutOff: 'Now two cables break, and Andheri is alone. Ravi’s phone uses Andheri.',
     bothTry: 'Ravi pays, then Asha. There is money for both.',
     whoIsPaid: 'Whose payment goes through?',
@@ -20,7 +21,8 @@ export const en = {
   always: {
     title: 'Always an answer',
     aim: 'A confirmed payment can vanish',
-    otherRule: 'The other rule: whichever copy is asked answers from what it knows. Cut the south off.',
+    otherRule:
+      'The other rule: whichever copy is asked answers from what it knows. Cut the south off.',
     bothPay: 'The wallet holds ₹500. Asha pays ₹400 in the south, Ravi ₹300 in the north.',
     bothPaid: 'Both are told: Paid. That is ₹700 out of ₹500, and neither side knows.',
     repaired: 'The south says ₹100, the north ₹200. Now the cables are repaired.',
@@ -44,35 +46,42 @@ export const en = {
     title: 'Likes',
     aim: 'Where always answering is right',
     threeCities: 'People in three cities like one post. Cut the cities apart, and watch the signs.',
-    short: 'Every tap is answered. Each city misses the likes of the other two, and nobody is harmed.',
+    short:
+      'Every tap is answered. Each city misses the likes of the other two, and nobody is harmed.',
     repaired: 'Each city has a different number. Now the cables are repaired.',
     howManyLost: 'How many likes will be lost?',
     twoCities: 'Those of two cities',
     sameInstant: 'A few: those of the same instant',
     none: 'None',
-    added: 'So it was with the wallet, where one number replaced another. Here each city’s count is kept, and they are added.',
+    added:
+      'So it was with the wallet, where one number replaced another. Here each city’s count is kept, and they are added.',
     noOrder: 'Adding does not care who was first.',
-    seats: 'The same counter now sells 90 seats. Sell in all three cities during the cut, and promise no seat twice.',
+    seats:
+      'The same counter now sells 90 seats. Sell in all three cities during the cut, and promise no seat twice.',
     how: 'The seats are',
     counter: 'One stock for all',
     shares: 'Shared out before',
     beforeTheCut: 'During the cut nobody can ask. What could be agreed before it?',
-    afterwards: 'If two truths can be joined without deciding, always answer. If not, somebody pays for the second yes.',
+    afterwards:
+      'If two truths can be joined without deciding, always answer. If not, somebody pays for the second yes.',
   },
   boards: {
     title: 'Wait or guess',
     aim: 'Agreement is not truth',
     line: 'Five station boards show the next train. The control room is at Mumbai Central. Cut the line north of Dadar.',
     waits: 'Borivali’s board cannot ask the others, so it says: wait. Waiting is never wrong.',
-    guesses: 'The same cut, but boards may guess. Borivali shows the last it heard. Guessing is never silent.',
-    controlOff: 'Boards must agree again. This time the control room is cut off, and goes on announcing.',
+    guesses:
+      'The same cut, but boards may guess. Borivali shows the last it heard. Guessing is never silent.',
+    controlOff:
+      'Boards must agree again. This time the control room is cut off, and goes on announcing.',
     whatAtDadar: 'What will Dadar show?',
     rightTime: 'The right time: the boards agree',
     pleaseWait: 'Wait',
     lastBefore: 'The last time from before the cut',
     lastNews: 'They agree on the last news that reached them. The train has not heard of it.',
     threeOfFive: 'Dadar and the north are three of five. They may answer.',
-    withAge: 'The north has been cut off for 20 s. Choose what boards do, so that people there hear something, but nothing too old.',
+    withAge:
+      'The north has been cut off for 20 s. Choose what boards do, so that people there hear something, but nothing too old.',
     aBoard: 'A board',
     wait: 'Waits',
     guess: 'Guesses',
@@ -100,7 +109,8 @@ export const en = {
   sunny: {
     title: 'No cut today',
     aim: 'Being right costs something every day (PACELC)',
-    noCut: 'No cable is cut today. Twelve customers pay, and whichever copy is asked answers at once.',
+    noCut:
+      'No cable is cut today. Twelve customers pay, and whichever copy is asked answers at once.',
     atOnce: 'A payment takes {write.p50Ms}: to the nearest copy and back.',
     asksFirst: 'The same customers under “Right, or nothing”, which asks the other copies first.',
     howLong: 'How long will a payment take?',
@@ -110,17 +120,20 @@ export const en = {
     thereAndBack: 'Asking takes a journey there and back, cut or not.',
     twoJourneys: 'It is two: first to the leader, from there to the others, and all the way back.',
     price: 'No cut today. Being right still costs {dearerMs} a payment.',
-    otherPrice: 'Answering at once had its price too. Contradictions, with no cable cut: {before.contradictions}.',
+    otherPrice:
+      'Answering at once had its price too. Answers that contradicted others, with no cable cut: {before.contradictions}.',
     quicker: 'Your turn: get Asha a right payment in 50 ms or less.',
     toTheLeader: 'Carry her phone to the copy with the flag, then pay. That saves one journey.',
-    afterwards: 'In a cut: an answer, or right. Else: fast, or right. The second bill comes every day.',
+    afterwards:
+      'In a cut: an answer, or right. Else: fast, or right. The second bill comes every day.',
   },
   quorum: {
     title: 'You set how many',
     aim: 'W and R move the pain, they do not end it',
     wAndR: 'A payment reads R of the five copies, then writes W. You set both. Cut the south off.',
     threeAndThree: 'W = 3 and R = 3. Asha pays in the south, Ravi in the north.',
-    southRefused: 'The south has two copies, so Asha is refused. The north has three: Ravi is paid.',
+    southRefused:
+      'The south has two copies, so Asha is refused. The north has three: Ravi is paid.',
     oneAndFive: 'The same cut and the same taps, with W = 1 and R = 5.',
     whoCanPay: 'Who can pay?',
     everybody: 'Everybody: one copy is enough',
@@ -134,13 +147,16 @@ export const en = {
     twoCopies: 'How many copies can the south reach?',
     andRight: 'Now find W and R so that Asha is paid and the money is right as well.',
     tryAll: 'There are only 25 settings. Let the page try them.',
-    afterwards: 'I can choose who is refused, or that nobody is. I cannot choose that nobody is and all is right.',
+    afterwards:
+      'I can choose who is refused, or that nobody is. I cannot choose that nobody is and all is right.',
   },
   lock: {
     title: 'R + W > N is not enough',
     aim: 'A quorum is not a lock',
-    overlap: 'Writes reach three of five copies, reads ask three. Nothing is cut. Asha pays, then Ravi checks.',
-    seesNewest: 'Three and three of five always share a copy. So Ravi sees the newest balance: {ravi.sees}.',
+    overlap:
+      'Writes reach three of five copies, reads ask three. Nothing is cut. Asha pays, then Ravi checks.',
+    seesNewest:
+      'Three and three of five always share a copy. So Ravi sees the newest balance: {ravi.sees}.',
     sameInstant: 'From ₹600, Asha pays ₹400 and Ravi ₹300 in the same instant.',
     whatTold: 'What are they told?',
     oneDeclined: 'One is declined: the copies overlap',
@@ -164,20 +180,24 @@ export const en = {
     failed: 'Failed, as before',
     pending: 'Pending',
     paid: 'Paid',
-    believes: 'It still hears its leader, so it believes all is well, and sends her payment into nothing.',
+    believes:
+      'It still hears its leader, so it believes all is well, and sends her payment into nothing.',
     noYes: 'A yes has to come back from the others. They never got the question.',
     stopThem: 'Your turn: stop machines, but not Asha’s own, until she cannot pay.',
     twoNoHarm: 'Two do no harm. Stop three, then let her pay.',
     serveBoth: 'Three machines are down. Change the rule so that both are served.',
     otherRule: 'One rule asks nobody before it answers.',
-    afterwards: 'I cannot tell dead from cut from slow. I can only decide how long to wait, and what to do then.',
+    afterwards:
+      'I cannot tell dead from cut from slow. I can only decide how long to wait, and what to do then.',
   },
   beat: {
     title: 'Beat the theorem',
     aim: 'The proof, by trying',
-    twoMachines: 'Two machines keep ₹500, one in Mumbai and one in Delhi. Cut the cable between them.',
+    twoMachines:
+      'Two machines keep ₹500, one in Mumbai and one in Delhi. Cut the cable between them.',
     shePays: 'First world: Asha pays ₹400 in Mumbai. Then Ravi asks Delhi for the balance.',
-    sheDoesNot: 'Second world: Asha does not pay. Ravi asks Delhi. Delhi has heard the same in both worlds: nothing.',
+    sheDoesNot:
+      'Second world: Asha does not pay. Ravi asks Delhi. Delhi has heard the same in both worlds: nothing.',
     youAnswer: 'Now you answer for both machines. Delhi cannot know which world it is in.',
     canYou: 'Can you find answers that nobody can fault?',
     ifItWaits: 'Yes, if Delhi waits for the repair',
@@ -186,13 +206,15 @@ export const en = {
     asLongAs: 'The cut may last as long as you wait. Not answering is what you lost.',
     bothWorlds: 'Your guess must hold in both worlds. You cannot see which one you are in.',
     choose: 'Your turn: answer for both machines. The checker judges both worlds.',
-    afterwards: 'Delhi has heard the same in both worlds, so it must say the same. In one of them that is wrong.',
+    afterwards:
+      'Delhi has heard the same in both worlds, so it must say the same. In one of them that is wrong.',
   },
   story: {
     title: 'The story of one wallet',
     aim: 'The introduction, with three bets',
     wallet: 'One family wallet with ₹500. Two phones. Five data centres keep the same number.',
-    southOff: 'The rule is “Right, or nothing”. We cut the south off: two copies there, three in the north.',
+    southOff:
+      'The rule is “Right, or nothing”. We cut the south off: two copies there, three in the north.',
     whoCanPay: 'Who can still pay?',
     nobody: 'Nobody',
     north: 'Only the north',
@@ -210,8 +232,10 @@ export const en = {
     minus200: 'Minus ₹200',
     rs100: '₹100',
     rs200: '₹200',
-    receipt: 'The newest balance replaces the other. Asha’s ₹400 is gone from the books, and she has a receipt.',
-    afterwards: 'While the network is cut you can have every question answered, or every answer right. Not both. That is CAP.',
+    receipt:
+      'The newest balance replaces the other. Asha’s ₹400 is gone from the books, and she has a receipt.',
+    afterwards:
+      'While the network is cut you can have every question answered, or every answer right. Not both. That is CAP.',
   },
 };
 

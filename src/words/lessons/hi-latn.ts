@@ -6,7 +6,8 @@ export const hiLatn: LessonMessages = {
     title: 'Sahi, warna nahi',
     aim: 'Mana sirf wahin, jahan zaroori ho',
     five: 'Ek wallet, paanch copies. Teen ki haan ke baad hi kisi ko jawab milta hai. Asha ka payment kijiye.',
-    agreed: 'Payment leader ke paas gaya, yaani jhande wali copy. Teen copies tak pahunchte hi Asha ko dikha: Paid.',
+    agreed:
+      'Payment leader ke paas gaya, yaani jhande wali copy. Teen copies tak pahunchte hi Asha ko dikha: Paid.',
     cutOff: 'Ab do cables kat gayi, aur Andheri akela hai. Ravi ka phone Andheri se juda hai.',
     bothTry: 'Pehle Ravi ka payment, phir Asha ka. Paise dono ke liye kaafi hain.',
     whoIsPaid: 'Kiska payment hoga?',
@@ -14,16 +15,20 @@ export const hiLatn: LessonMessages = {
     ashaOnly: 'Sirf Asha ka',
     both: 'Dono ka',
     aSide: 'Chaar copies ab bhi aapas mein judi hain. Cut se ek side rukti hai, poora system nahi.',
-    twoYeses: 'Andheri kisi se pooch nahi sakta. Woh haan keh de, toh wahi paisa do baar kharch ho sakta hai.',
+    twoYeses:
+      'Andheri kisi se pooch nahi sakta. Woh haan keh de, toh wahi paisa do baar kharch ho sakta hai.',
     noSide: 'Aapki baari: cables aise kaatiye ki kisi side ke paas teen copies na bachein.',
     twoCuts: 'Ek cut ke baad teen copies saath reh jaati hain. Do cut lagaiye.',
-    afterwards: '“Sahi, warna nahi” unko mana karta hai jo majority tak nahi pahunch sakte. Baaki sab ka kaam chalta rehta hai.',
+    afterwards:
+      '“Sahi, warna nahi” unko mana karta hai jo majority tak nahi pahunch sakte. Baaki sab ka kaam chalta rehta hai.',
   },
   always: {
     title: 'Jawab zaroor',
     aim: 'Confirm hua payment bhi gayab ho sakta hai',
-    otherRule: 'Doosra rule: jis copy se poocha, woh apni jaankari se jawab degi. South ko alag kijiye.',
-    bothPay: 'Wallet mein ₹500 hain. South mein Asha ka ₹400 ka payment, North mein Ravi ka ₹300 ka.',
+    otherRule:
+      'Doosra rule: jis copy se poocha, woh apni jaankari se jawab degi. South ko alag kijiye.',
+    bothPay:
+      'Wallet mein ₹500 hain. South mein Asha ka ₹400 ka payment, North mein Ravi ka ₹300 ka.',
     bothPaid: 'Dono ko dikha: Paid. ₹500 mein se ₹700 kharch hue, aur kisi side ko pata nahi.',
     repaired: 'South mein ₹100 dikh raha hai, North mein ₹200. Ab cables repair hongi.',
     whatIsLeft: 'Wallet mein kya bachega?',
@@ -40,47 +45,59 @@ export const hiLatn: LessonMessages = {
     quickly: 'Asha ka payment raaste mein ho, tabhi Ravi ka payment kijiye.',
     earlierWins: 'South alag hai. Kuch aisa kijiye ki pehle wala payment baad wale ko mita de.',
     clockAhead: 'South ki ghadi aage kijiye. Pehle Asha ka payment, phir Ravi ka. Phir repair.',
-    afterwards: 'Baat sirf deri ki nahi. Jo confirm hua tha woh gayab ho sakta hai, aur koi error nahi aata.',
+    afterwards:
+      'Baat sirf deri ki nahi. Jo confirm hua tha woh gayab ho sakta hai, aur koi error nahi aata.',
   },
   likes: {
     title: 'Likes',
     aim: 'Jahan hamesha jawab dena hi sahi hai',
-    threeCities: 'Teen sheheron se ek post par likes aa rahe hain. Teenon ko alag kijiye, aur boards dekhiye.',
-    short: 'Har tap ka jawab mila. Har sheher mein baaki do ke likes kam hain, par nuksaan kisi ka nahi.',
+    threeCities:
+      'Teen sheheron se ek post par likes aa rahe hain. Teenon ko alag kijiye, aur boards dekhiye.',
+    short:
+      'Har tap ka jawab mila. Har sheher mein baaki do ke likes kam hain, par nuksaan kisi ka nahi.',
     repaired: 'Har sheher ka number alag hai. Ab cables repair hongi.',
     howManyLost: 'Kitne likes kho jayenge?',
     twoCities: 'Do sheheron ke saare',
     sameInstant: 'Thode se: jo ek saath aaye',
     none: 'Ek bhi nahi',
-    added: 'Wallet mein aisa hua tha: ek number ne doosre ko hata diya. Yahan har sheher ki ginti alag rakhkar jodi jaati hai.',
+    added:
+      'Wallet mein aisa hua tha: ek number ne doosre ko hata diya. Yahan har sheher ki ginti alag rakhkar jodi jaati hai.',
     noOrder: 'Jodne mein isse farak nahi padta ki pehle kaun aaya.',
-    seats: 'Ab wahi counter 90 seats bech raha hai. Cut mein teenon sheheron mein bechiye, par koi seat do baar nahi.',
+    seats:
+      'Ab wahi counter 90 seats bech raha hai. Cut mein teenon sheheron mein bechiye, par koi seat do baar nahi.',
     how: 'Seats',
     counter: 'Sabka ek stock',
     shares: 'Pehle se baanti hui',
     beforeTheCut: 'Cut mein kisi se pooch nahi sakte. Usse pehle kya tay ho sakta tha?',
-    afterwards: 'Do sach bina faisle ke jud sakein, toh hamesha jawab dijiye. Warna doosri haan ki keemat kisi ko chukani padegi.',
+    afterwards:
+      'Do sach bina faisle ke jud sakein, toh hamesha jawab dijiye. Warna doosri haan ki keemat kisi ko chukani padegi.',
   },
   boards: {
     title: 'Intezaar ya andaaza',
     aim: 'Sabka ek hona sach hona nahi hai',
     line: 'Paanch stations ke boards par agli train ka time hai. Control room Mumbai Central mein hai. Dadar ke aage line kaatiye.',
-    waits: 'Borivali ka board baaki se pooch nahi sakta, isliye rukne ko kehta hai. Intezaar kabhi galat nahi hota.',
-    guesses: 'Wahi cut, par ab andaaza chalega. Borivali aakhri suni hui khabar dikhata hai. Andaaza kabhi chup nahi rehta.',
-    controlOff: 'Ab phir boards ka ek hona zaroori hai. Is baar control room alag hoga, aur announce karta rahega.',
+    waits:
+      'Borivali ka board baaki se pooch nahi sakta, isliye rukne ko kehta hai. Intezaar kabhi galat nahi hota.',
+    guesses:
+      'Wahi cut, par ab andaaza chalega. Borivali aakhri suni hui khabar dikhata hai. Andaaza kabhi chup nahi rehta.',
+    controlOff:
+      'Ab phir boards ka ek hona zaroori hai. Is baar control room alag hoga, aur announce karta rahega.',
     whatAtDadar: 'Dadar mein kya dikhega?',
     rightTime: 'Sahi time: boards ek jaise hain',
     pleaseWait: 'Rukiye',
     lastBefore: 'Cut se pehle ka aakhri time',
-    lastNews: 'Boards us aakhri khabar par ek hain jo un tak pahunchi. Train ko usse koi matlab nahi.',
+    lastNews:
+      'Boards us aakhri khabar par ek hain jo un tak pahunchi. Train ko usse koi matlab nahi.',
     threeOfFive: 'Dadar aur North milkar paanch mein se teen hain. Woh jawab de sakte hain.',
-    withAge: 'North 20 s se alag hai. Boards kya karenge, chuniye: wahan kuch toh dikhe, par bahut purana nahi.',
+    withAge:
+      'North 20 s se alag hai. Boards kya karenge, chuniye: wahan kuch toh dikhe, par bahut purana nahi.',
     aBoard: 'Board',
     wait: 'Ruke',
     guess: 'Andaaza de',
     'say-how-old': 'Bataye kitna purana',
     between: 'Intezaar aur andaaze ke beech bhi ek raasta hai.',
-    afterwards: 'Consistent ka matlab ek hi kahani hai, sach nahi. “9 s pehle ki khabar” ek imaandaar jawab hai.',
+    afterwards:
+      'Consistent ka matlab ek hi kahani hai, sach nahi. “9 s pehle ki khabar” ek imaandaar jawab hai.',
   },
   pending: {
     title: 'Pending',
@@ -92,43 +109,53 @@ export const hiLatn: LessonMessages = {
     rs600: '₹600, pehle ki tarah',
     rs400: '₹400',
     nothing: 'Koi jawab nahi',
-    notFailed: 'Pending ka matlab “nahi hua” nahi hai. Payment pahunch gaya tha; sirf jawab raaste mein khoya.',
+    notFailed:
+      'Pending ka matlab “nahi hua” nahi hai. Payment pahunch gaya tha; sirf jawab raaste mein khoya.',
     notPaid: 'Pending ka matlab “der se haan” nahi hai. Yeh payment pahuncha hi nahi.',
     threeDecide: 'Ravi ki side mein paanch mein se teen copies hain: jawab ke liye kaafi.',
     twice: 'Aapki baari: ₹200 ke ek hi saamaan ke liye Asha ke paise do baar katwaiye.',
-    again: 'Payment BKC pahunchte hi kaatiye. Pending aaye, toh repair. Pending dekhkar aam taur par kya kiya jaata hai?',
+    again:
+      'Payment BKC pahunchte hi kaatiye. Pending aaye, toh repair. Pending dekhkar aam taur par kya kiya jaata hai?',
     afterwards: 'Pending ka matlab: shayad ho gaya. Pehle status poochiye; dobara pay mat kijiye.',
   },
   sunny: {
     title: 'Aaj koi cut nahi',
     aim: 'Sahi hone ki keemat roz lagti hai (PACELC)',
-    noCut: 'Aaj koi cable nahi kati. Baarah customers ke payments chal rahe hain, aur har copy turant jawab deti hai.',
+    noCut:
+      'Aaj koi cable nahi kati. Baarah customers ke payments chal rahe hain, aur har copy turant jawab deti hai.',
     atOnce: 'Ek payment mein {write.p50Ms} lagte hain: paas wali copy tak, aur wapas.',
-    asksFirst: 'Wahi customers, ab “Sahi, warna nahi” ke saath. Yeh pehle baaki copies se poochta hai.',
+    asksFirst:
+      'Wahi customers, ab “Sahi, warna nahi” ke saath. Yeh pehle baaki copies se poochta hai.',
     howLong: 'Ek payment mein kitna time lagega?',
     asBefore: 'Pehle jitna: kuch toota nahi hai',
     oneJourney: '10 se 50 ms: ek chakkar',
     more: '50 ms se zyada',
     thereAndBack: 'Poochne mein aana-jaana toh lagta hi hai, cut ho ya na ho.',
-    twoJourneys: 'Chakkar do hain: pehle leader tak, wahan se baaki copies tak, phir poora raasta wapas.',
+    twoJourneys:
+      'Chakkar do hain: pehle leader tak, wahan se baaki copies tak, phir poora raasta wapas.',
     price: 'Aaj koi cut nahi. Phir bhi sahi hone ki keemat: har payment par {dearerMs}.',
-    otherPrice: 'Turant jawab ki bhi keemat thi. Bina kisi cut ke conflicts: {before.contradictions}.',
+    otherPrice:
+      'Turant jawab ki bhi keemat thi. Bina kisi cut ke, conflict wale jawab: {before.contradictions}.',
     quicker: 'Aapki baari: Asha ka sahi payment 50 ms ke andar karwaiye.',
-    toTheLeader: 'Phone ko jhande wali copy ke paas le jaiye, phir pay kijiye. Ek chakkar bach jayega.',
+    toTheLeader:
+      'Phone ko jhande wali copy ke paas le jaiye, phir pay kijiye. Ek chakkar bach jayega.',
     afterwards: 'Cut mein: jawab, ya sahi. Baaki din: tez, ya sahi. Doosra bill roz aata hai.',
   },
   quorum: {
     title: 'Aap tay kijiye',
     aim: 'W aur R se dard ki jagah badalti hai, dard nahi jaata',
-    wAndR: 'Payment paanch mein se R copies padhta hai, phir W par likhta hai. Dono aapke haath mein hain. South ko alag kijiye.',
+    wAndR:
+      'Payment paanch mein se R copies padhta hai, phir W par likhta hai. Dono aapke haath mein hain. South ko alag kijiye.',
     threeAndThree: 'W = 3 aur R = 3. South mein Asha ka payment, North mein Ravi ka.',
-    southRefused: 'South mein do copies hain, isliye Asha ko mana kiya gaya. North mein teen hain: Ravi ka payment hua.',
+    southRefused:
+      'South mein do copies hain, isliye Asha ko mana kiya gaya. North mein teen hain: Ravi ka payment hua.',
     oneAndFive: 'Wahi cut, wahi taps. Ab W = 1 aur R = 5.',
     whoCanPay: 'Kiska payment hoga?',
     everybody: 'Sabka: ek copy kaafi hai',
     north: 'North ka: wahan zyada copies hain',
     nobody: 'Kisi ka nahi',
-    readsFirst: 'Likhne ke liye, haan. Par payment pehle balance padhta hai, yahan paanchon copies se.',
+    readsFirst:
+      'Likhne ke liye, haan. Par payment pehle balance padhta hai, yahan paanchon copies se.',
     mostNotAll: 'Zyada ka matlab saari nahi. R = 5 har copy se poochta hai.',
     paySouth: 'Aapki baari: W aur R aise rakhiye ki South mein Asha ka payment ho jaye.',
     w: 'W',
@@ -136,19 +163,23 @@ export const hiLatn: LessonMessages = {
     twoCopies: 'South kitni copies tak pahunch sakta hai?',
     andRight: 'Ab aise W aur R dhoondhiye ki Asha ka payment bhi ho, aur hisaab bhi sahi rahe.',
     tryAll: 'Kul 25 hi settings hain. Page se sab try karwaiye.',
-    afterwards: 'Kisko mana ho, ya kisi ko nahi: yeh chuna ja sakta hai. Kisi ko mana na ho aur sab sahi rahe: yeh nahi.',
+    afterwards:
+      'Kisko mana ho, ya kisi ko nahi: yeh chuna ja sakta hai. Kisi ko mana na ho aur sab sahi rahe: yeh nahi.',
   },
   lock: {
     title: 'R + W > N kaafi nahi',
     aim: 'Quorum koi lock nahi hai',
-    overlap: 'Write paanch mein se teen copies par, read bhi teen se. Kuch kata nahi. Pehle Asha ka payment, phir Ravi ka balance check.',
-    seesNewest: 'Paanch mein se teen aur teen mein ek copy hamesha common hai. Isliye Ravi ko naya balance dikha: {ravi.sees}.',
+    overlap:
+      'Write paanch mein se teen copies par, read bhi teen se. Kuch kata nahi. Pehle Asha ka payment, phir Ravi ka balance check.',
+    seesNewest:
+      'Paanch mein se teen aur teen mein ek copy hamesha common hai. Isliye Ravi ko naya balance dikha: {ravi.sees}.',
     sameInstant: 'Wallet mein ₹600. Ek hi pal mein Asha ka ₹400 ka payment, aur Ravi ka ₹300 ka.',
     whatTold: 'Dono ko kya jawab milega?',
     oneDeclined: 'Ek decline hoga: copy common hai',
     bothPaid: 'Dono ko: Paid',
     oneWaits: 'Ek ko rukna padega',
-    notWrittenYet: 'Common copy wahi dikhati hai jo likha ja chuka ho. Abhi kisi ne likha hi nahi tha.',
+    notWrittenYet:
+      'Common copy wahi dikhati hai jo likha ja chuka ho. Abhi kisi ne likha hi nahi tha.',
     noLock: 'Lock kisi ke paas nahi. Dono payments ₹600 padhte hain, phir likhte hain.',
     onlyOne: 'Aapki baari: wahi do taps. Rule badaliye, taaki sirf ek payment ho.',
     oneOrder: 'Kis rule mein ek leader saare payments ko line mein lagata hai?',
@@ -166,21 +197,28 @@ export const hiLatn: LessonMessages = {
     failed: 'Failed, pehle ki tarah',
     pending: 'Pending',
     paid: 'Paid',
-    believes: 'Usko leader ab bhi sunai deta hai, toh sab theek lagta hai. Payment bhej deta hai, jo kahin nahi pahunchta.',
+    believes:
+      'Usko leader ab bhi sunai deta hai, toh sab theek lagta hai. Payment bhej deta hai, jo kahin nahi pahunchta.',
     noYes: 'Haan baaki copies se aani thi. Un tak sawaal pahuncha hi nahi.',
-    stopThem: 'Aapki baari: Asha ki machine chhodkar baaki machines band kijiye, jab tak payment ruk na jaye.',
+    stopThem:
+      'Aapki baari: Asha ki machine chhodkar baaki machines band kijiye, jab tak payment ruk na jaye.',
     twoNoHarm: 'Do se kuch nahi bigadta. Teen band kijiye, phir Asha ka payment.',
     serveBoth: 'Teen machines band hain. Rule badaliye, taaki dono ka payment ho.',
     otherRule: 'Ek rule jawab se pehle kisi se nahi poochta.',
-    afterwards: 'Band, kata ya slow: bahar se pata nahi chalta. Bas yeh tay ho sakta hai ki kitna rukna hai, aur phir kya karna hai.',
+    afterwards:
+      'Band, kata ya slow: bahar se pata nahi chalta. Bas yeh tay ho sakta hai ki kitna rukna hai, aur phir kya karna hai.',
   },
   beat: {
     title: 'Theorem ko haraiye',
     aim: 'Proof, khud try karke',
-    twoMachines: 'Do machines par ₹500 hain: ek Mumbai mein, ek Delhi mein. Beech ki cable kaatiye.',
-    shePays: 'Pehli duniya: Mumbai mein Asha ka ₹400 ka payment. Phir Delhi mein Ravi ka balance check.',
-    sheDoesNot: 'Doosri duniya: Asha ka koi payment nahi, sirf Ravi ka check. Delhi ne dono mein ek hi baat suni: kuch nahi.',
-    youAnswer: 'Ab dono machines ka jawab aapko dena hai. Delhi ko nahi pata ki yeh kaun si duniya hai.',
+    twoMachines:
+      'Do machines par ₹500 hain: ek Mumbai mein, ek Delhi mein. Beech ki cable kaatiye.',
+    shePays:
+      'Pehli duniya: Mumbai mein Asha ka ₹400 ka payment. Phir Delhi mein Ravi ka balance check.',
+    sheDoesNot:
+      'Doosri duniya: Asha ka koi payment nahi, sirf Ravi ka check. Delhi ne dono mein ek hi baat suni: kuch nahi.',
+    youAnswer:
+      'Ab dono machines ka jawab aapko dena hai. Delhi ko nahi pata ki yeh kaun si duniya hai.',
     canYou: 'Kya aise jawab hain jinmein koi kami na nikle?',
     ifItWaits: 'Haan, agar Delhi repair tak ruke',
     ifIGuess: 'Haan, agar andaaza sahi lage',
@@ -188,7 +226,8 @@ export const hiLatn: LessonMessages = {
     asLongAs: 'Jitna intezaar, utna lamba cut ho sakta hai. Jawab na dena hi toh haar hai.',
     bothWorlds: 'Andaaza dono duniya mein sahi hona chahiye. Yeh kaun si hai, dikhta nahi.',
     choose: 'Aapki baari: dono machines ka jawab chuniye. Checker dono duniya jaanchega.',
-    afterwards: 'Delhi ne dono duniya mein ek hi baat suni, toh jawab bhi ek hi hoga. Ek duniya mein woh galat hai.',
+    afterwards:
+      'Delhi ne dono duniya mein ek hi baat suni, toh jawab bhi ek hi hoga. Ek duniya mein woh galat hai.',
   },
   story: {
     title: 'Ek wallet ki kahani',
@@ -212,7 +251,9 @@ export const hiLatn: LessonMessages = {
     minus200: 'Minus ₹200',
     rs100: '₹100',
     rs200: '₹200',
-    receipt: 'Naya balance purane ko hata deta hai. Asha ke paas receipt hai, par ₹400 ka payment record se gayab.',
-    afterwards: 'Network kata ho, toh ya har sawaal ka jawab milega, ya har jawab sahi hoga. Dono nahi. Yahi CAP hai.',
+    receipt:
+      'Naya balance purane ko hata deta hai. Asha ke paas receipt hai, par ₹400 ka payment record se gayab.',
+    afterwards:
+      'Network kata ho, toh ya har sawaal ka jawab milega, ya har jawab sahi hoga. Dono nahi. Yahi CAP hai.',
   },
 };

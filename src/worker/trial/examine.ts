@@ -14,7 +14,12 @@ export type ToExaminer =
       readonly before: Sitting | null;
     }
   /** Whether the option `right` is the right one under other weather, too. */
-  | { readonly kind: 'seeds'; readonly lesson: Lesson; readonly step: number; readonly right: number }
+  | {
+      readonly kind: 'seeds';
+      readonly lesson: Lesson;
+      readonly step: number;
+      readonly right: number;
+    }
   | { readonly kind: 'space'; readonly lesson: Lesson; readonly step: number };
 
 export type FromExaminer =

@@ -64,7 +64,11 @@ export const down: Lesson = {
       again: true,
       starts: ms(2500),
       run: {
-        interventions: ['worli', 'bkc', 'vashi'].map((host) => ({ kind: 'crash', at: STARTS, host })),
+        interventions: ['worli', 'bkc', 'vashi'].map((host) => ({
+          kind: 'crash',
+          at: STARTS,
+          host,
+        })),
       },
       acts: [at(0, pays('asha', 100)), at(200, pays('ravi', 300))],
       plays: ms(500),

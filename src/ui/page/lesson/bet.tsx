@@ -11,7 +11,11 @@ export function Options({ tongue, progress, lesson, step }: StepProps) {
   const player = usePlayer();
   const bet = step.bet!;
   return (
-    <fieldset ref={useEntry<HTMLFieldSetElement>()} tabIndex={-1} className="lesson-below lesson-bet">
+    <fieldset
+      ref={useEntry<HTMLFieldSetElement>()}
+      tabIndex={-1}
+      className="lesson-below lesson-bet"
+    >
       <legend>{askText(tongue, lesson, bet)}</legend>
       <div className="lesson-options" data-count={bet.options.length}>
         {bet.options.map((option, index) => (

@@ -31,7 +31,11 @@ export function Desk({ tongue: { words, says: all }, progress }: StepProps) {
     setGiven(next);
     if (positionOf(next) >= 0) player.answer(positionOf(next));
   };
-  const row = <Field extends keyof Answers>(field: Field, label: string, text: (value: Answers[Field]) => string) => (
+  const row = <Field extends keyof Answers>(
+    field: Field,
+    label: string,
+    text: (value: Answers[Field]) => string,
+  ) => (
     <fieldset className="lesson-choice">
       <legend>{label}</legend>
       {[...new Set(judged.map(({ answers }) => answers[field]))].map((value) => (
@@ -47,15 +51,20 @@ export function Desk({ tongue: { words, says: all }, progress }: StepProps) {
     </fieldset>
   );
   const lostIn = ({ oneStory, refused }: WorldJudged): string => {
-    if (!oneStory) return says.lostC;
     const names = refused.map((request) => asker[request].name);
-    return names.length > 0 ? says.lostA({ names: list(names, words.and) }) : says.sound;
+    const lost = [
+      ...(oneStory ? [] : [says.lostC]),
+      ...(names.length > 0 ? [says.lostA({ names: list(names, words.and) })] : []),
+    ];
+    return lost.join(' ') || says.sound;
   };
   const worlds = judged[positionOf(given)]?.worlds;
   const isOver = judged.length > 0 && progress.tried.length === judged.length;
   return (
     <div ref={entry} tabIndex={-1} className="lesson-below lesson-desk">
-      {row('confirms', says.tells(asker.payment), (yes) => (yes ? words.outcome.paid : says.refuses))}
+      {row('confirms', says.tells(asker.payment), (yes) =>
+        yes ? words.outcome.paid : says.refuses,
+      )}
       {row('tells', says.tells(asker.check), (sees) =>
         sees === null ? says.refuses : words.outcome.sees({ sees }),
       )}

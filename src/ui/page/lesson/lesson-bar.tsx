@@ -19,7 +19,12 @@ interface Onward {
   readonly skips?: true;
 }
 
-function onward(tongue: LessonTongue, player: Player, progress: Progress, scenario: Scenario): Onward {
+function onward(
+  tongue: LessonTongue,
+  player: Player,
+  progress: Progress,
+  scenario: Scenario,
+): Onward {
   const { says, words } = tongue;
   const { lesson, phase, chosen } = progress;
   const step = stepOf(progress);
@@ -47,7 +52,7 @@ export function LessonBar() {
   // What had the focus is gone with its step, or with the panel that began the lesson.
   useEffect(() => {
     if (document.activeElement === document.body) button.current?.focus({ preventScroll: true });
-  }, [tongue, phase, progress.visit]);
+  });
   if (!tongue) return <footer className="bar" />;
   const { words, says } = tongue;
   const parts = [...new Set(scenes.map(({ part }) => part))];
@@ -99,9 +104,16 @@ function TaskTools({ progress, words }: { progress: Progress; words: LessonTongu
         onClick={actions.undo}
       />
       {(may?.includes('heal') ?? true) && (
-        <Tool icon="repair" label={words.bar.repairAll} disabled={!isBroken} onClick={actions.repairAll} />
+        <Tool
+          icon="repair"
+          label={words.bar.repairAll}
+          disabled={!isBroken}
+          onClick={actions.repairAll}
+        />
       )}
-      {!may && <Tool icon="more" label={words.bar.more} onClick={() => actions.openPanel('more')} />}
+      {!may && (
+        <Tool icon="more" label={words.bar.more} onClick={() => actions.openPanel('more')} />
+      )}
     </>
   );
 }

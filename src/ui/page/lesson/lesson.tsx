@@ -7,6 +7,7 @@ import type { Progress, Unplayable } from '../../../store/lesson/progress.ts';
 import { loadProblems } from '../../../words/load-problems.ts';
 import { problemText } from '../../../words/problems.ts';
 import { useApp, useShell } from '../../base/context.ts';
+import { ToolIcon } from '../../base/icons/icons.tsx';
 import { LanguageChips } from '../../base/language-chips.tsx';
 import { useLate } from '../../base/late.ts';
 import { useLessonTongue, usePlayer, useProgress } from '../../panels/learn/kit.ts';
@@ -24,20 +25,27 @@ export { LessonBar as Bar } from './lesson-bar.tsx';
 
 export function Corner() {
   const tongue = useLessonTongue();
-  return (
-    <div className="corner only-phone">
-      <LanguageMenu />
-      {tongue && <Leave tongue={tongue} />}
-    </div>
-  );
-}
-
-function Leave({ tongue }: Spoken) {
   const player = usePlayer();
   return (
-    <button type="button" className="chip skip" onClick={() => player.leave()}>
-      {tongue.says.lesson.leave}
-    </button>
+    <div className="corner lesson-corner">
+      <div className="only-wide">
+        <LanguageChips />
+      </div>
+      <div className="only-phone">
+        <LanguageMenu />
+      </div>
+      {tongue && (
+        <button
+          type="button"
+          className="chip skip"
+          aria-label={tongue.says.lesson.leave}
+          onClick={() => player.leave()}
+        >
+          <ToolIcon kind="close" />
+          <span className="only-wide">{tongue.says.lesson.leave}</span>
+        </button>
+      )}
+    </div>
   );
 }
 
@@ -50,19 +58,8 @@ export function Column() {
   usePhones(progress);
   useLedNotice(tongue?.says.lesson.led);
   if (!tongue) return null;
-  return (
-    <>
-      <div className="top only-wide lesson-top">
-        <LanguageChips />
-        <Leave tongue={tongue} />
-      </div>
-      {unplayable ? (
-        <Refusal tongue={tongue} unplayable={unplayable} />
-      ) : (
-        lesson && step && <Step {...{ tongue, progress, lesson, step }} />
-      )}
-    </>
-  );
+  if (unplayable) return <Refusal tongue={tongue} unplayable={unplayable} />;
+  return lesson && step && <Step {...{ tongue, progress, lesson, step }} />;
 }
 
 /** What stands below the caption; the style sheet makes room for it. */
@@ -87,6 +84,7 @@ function Step(props: StepProps) {
       className="lesson"
       data-below={below}
       data-large={step.large}
+      data-said={isSaid}
       data-rule={may?.includes('rule') ?? true}
       data-phones={may?.some((free) => scenario.clients.some(({ id }) => id === free)) ?? true}
     >

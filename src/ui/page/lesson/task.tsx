@@ -55,7 +55,12 @@ export function Task(props: StepProps) {
       {offers.length > 0 && !progress.solution && (
         <div className="lesson-offers">
           {offers.map((deed, index) => (
-            <button key={index} type="button" className="button quiet" onClick={() => actions.hand(deed)}>
+            <button
+              key={index}
+              type="button"
+              className="button quiet"
+              onClick={() => actions.hand(deed)}
+            >
               {deedText(tongue, scenario, deed)}
             </button>
           ))}
@@ -75,7 +80,12 @@ export function Task(props: StepProps) {
         <button type="button" className="link" onClick={() => player.again()}>
           {says.again}
         </button>
-        <button type="button" className="link lesson-info" aria-label={says.means} {...turn('means')}>
+        <button
+          type="button"
+          className="link lesson-info"
+          aria-label={says.means}
+          {...turn('means')}
+        >
           <span aria-hidden="true">?</span>
         </button>
       </div>
@@ -95,7 +105,7 @@ export function Task(props: StepProps) {
 function GoalLine({ tongue, progress, condition }: StepProps & { readonly condition: Condition }) {
   const { task: says } = tongue.says;
   const [name] = condition;
-  const readings = progress.live?.readings;
+  const readings = progress.live?.readings ?? progress.marks[progress.step]?.readings;
   const value = readings?.[name] ?? null;
   const met = readings !== undefined && isMet(condition, readings);
   return (

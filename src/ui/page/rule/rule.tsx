@@ -61,7 +61,7 @@ const loadRuleFor: Load<ComponentType> = async () => (await import('./sight.tsx'
 function SightPlace() {
   const several = useApp(({ scenario }) => sights(scenario).length > 1);
   const Sight = useLate(several ? loadSight : null);
-  return Sight && createElement(Sight);
+  return several && Sight && createElement(Sight);
 }
 
 /** Whether what is on screen was played again under the rule chosen last, and no hand acted since. */

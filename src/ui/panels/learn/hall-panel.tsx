@@ -44,7 +44,12 @@ export function HallPanel() {
           {says.start}
         </button>
         {[false, true].map((forTeacher) => (
-          <button key={String(forTeacher)} type="button" className="button quiet" onClick={() => setPrinted({ forTeacher })}>
+          <button
+            key={String(forTeacher)}
+            type="button"
+            className="button quiet"
+            onClick={() => setPrinted({ forTeacher })}
+          >
             {forTeacher ? says.printOwn : says.print}
           </button>
         ))}

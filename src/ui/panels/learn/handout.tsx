@@ -80,7 +80,11 @@ export function Handout(
           <h1>{says.notes}</h1>
           {talk > 0 && <Sheet tongue={tongue} talk={talk} />}
           <h2>{says.answers}</h2>
-          {ready.marks ? <Answers {...{ tongue, bets }} marks={ready.marks} /> : <p>{says.failed}</p>}
+          {ready.marks ? (
+            <Answers {...{ tongue, bets }} marks={ready.marks} />
+          ) : (
+            <p>{says.failed}</p>
+          )}
         </section>
       )}
     </div>,
@@ -94,7 +98,9 @@ function Task({ tongue, stop }: Spoken & { readonly stop: Stop }) {
   const text = textOf(tongue, stop.lesson, stepAt(stop).say) ?? tongue.says.task.yours;
   return (
     <figure>
-      {fragment !== '' && address.length <= QR_MOST && <img src={pictureOf(address)} alt={address} />}
+      {fragment !== '' && address.length <= QR_MOST && (
+        <img src={pictureOf(address)} alt={address} />
+      )}
       <figcaption>{text}</figcaption>
     </figure>
   );

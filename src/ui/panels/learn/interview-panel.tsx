@@ -70,10 +70,19 @@ function Question({ tongue, asked }: Spoken & { readonly asked: Asked }) {
       </p>
       <p aria-live="polite">{left === 0 && answer}</p>
       <div className="panel-buttons learn-buttons">
-        <button type="button" className={left === null ? 'button' : 'button quiet'} onClick={() => setLeft(SECONDS)}>
+        <button
+          type="button"
+          className={left === null ? 'button' : 'button quiet'}
+          onClick={() => setLeft(SECONDS)}
+        >
           {says.yourself}
         </button>
-        <button type="button" className="button quiet" aria-expanded={left === 0} onClick={() => setLeft(left === 0 ? null : 0)}>
+        <button
+          type="button"
+          className="button quiet"
+          aria-expanded={left === 0}
+          onClick={() => setLeft(left === 0 ? null : 0)}
+        >
           {says.ours}
         </button>
         {(lesson !== undefined || SYSTEMS.includes(id)) && (

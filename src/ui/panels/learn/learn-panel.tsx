@@ -23,7 +23,12 @@ export function LearnPanel() {
   if (!tongue) return null;
   const { menu, card, interview, hall, maker } = tongue.says;
   const door = (panel: PanelId, { title, means }: { title: string; means: string }) => (
-    <button type="button" className="panel-row" data-panel={panel} onClick={() => actions.openPanel(panel)}>
+    <button
+      type="button"
+      className="panel-row"
+      data-panel={panel}
+      onClick={() => actions.openPanel(panel)}
+    >
       <b>{title}</b>
       <small>{means}</small>
     </button>

@@ -24,12 +24,19 @@ export function TextField({ label, value, onChange }: Field) {
   return (
     <label className="field">
       {label}
-      <input type="text" maxLength={LESSON_LIMITS.text} value={value} onChange={(event) => onChange(event.target.value)} />
+      <input
+        type="text"
+        maxLength={LESSON_LIMITS.text}
+        value={value}
+        onChange={(event) => onChange(event.target.value)}
+      />
     </label>
   );
 }
 
-function ChoiceField(props: Field & { readonly options: readonly (readonly [value: string, text: string])[] }) {
+function ChoiceField(
+  props: Field & { readonly options: readonly (readonly [value: string, text: string])[] },
+) {
   return (
     <label className="field">
       {props.label}
@@ -45,8 +52,13 @@ function ChoiceField(props: Field & { readonly options: readonly (readonly [valu
 }
 
 /** '' among the names stands for none. */
-export function ReadingField({ tongue, names, ...field }: Spoken & Field & { readonly names: readonly string[] }) {
-  const nameOf = (name: string): string => (name === '' ? tongue.says.maker.noNumber : readingName(tongue, name));
+export function ReadingField({
+  tongue,
+  names,
+  ...field
+}: Spoken & Field & { readonly names: readonly string[] }) {
+  const nameOf = (name: string): string =>
+    name === '' ? tongue.says.maker.noNumber : readingName(tongue, name);
   return <ChoiceField {...field} options={names.map((name) => [name, nameOf(name)])} />;
 }
 
@@ -70,7 +82,11 @@ export function MakerTask(props: Making) {
       {task && (
         <div className="maker-inner">
           <p className="second">{says.taskMeans}</p>
-          <TextField label={says.taskSays} value={task.say} onChange={(say) => change({ task: { ...task, say } })} />
+          <TextField
+            label={says.taskSays}
+            value={task.say}
+            onChange={(say) => change({ task: { ...task, say } })}
+          />
           {[...task.goals, null].slice(0, GOALS).map((goal, index) => {
             const put = (...next: Goal[]): void =>
               change({ task: { ...task, goals: task.goals.toSpliced(index, 1, ...next) } });
@@ -122,7 +138,9 @@ function Wanted({ tongue, made, goal, put }: Making & { goal: Goal; put: (goal: 
             <input
               type="number"
               value={typeof to === 'number' ? to : ''}
-              onChange={({ target }) => put({ ...goal, to: target.value === '' ? null : Number(target.value) })}
+              onChange={({ target }) =>
+                put({ ...goal, to: target.value === '' ? null : Number(target.value) })
+              }
             />
           </label>
         </div>

@@ -71,9 +71,15 @@ function Form({ tongue, material }: Spoken & { readonly material: Material }) {
         <Act key={hand.at} {...making} hand={hand} number={index + 1} />
       ))}
       <MakerTask {...making} />
-      <TextField label={says.closing} value={draft.closing} onChange={(closing) => change({ closing })} />
+      <TextField
+        label={says.closing}
+        value={draft.closing}
+        onChange={(closing) => change({ closing })}
+      />
       <h3>{says.share}</h3>
-      <div aria-busy={last?.of !== draft}>{last && <Outcome tongue={tongue} made={last.made} />}</div>
+      <div aria-busy={last?.of !== draft}>
+        {last && <Outcome tongue={tongue} made={last.made} />}
+      </div>
     </>
   );
 }
@@ -96,7 +102,9 @@ function Act(props: Making & { readonly hand: Hand; readonly number: number }) {
         <input
           type="checkbox"
           checked={bet !== null}
-          onChange={() => write({ bet: bet ? null : { reading: subjects[0]!, ask: '', replies: {} } })}
+          onChange={() =>
+            write({ bet: bet ? null : { reading: subjects[0]!, ask: '', replies: {} } })
+          }
         />
         {says.askBefore}
       </label>
@@ -109,7 +117,11 @@ function Act(props: Making & { readonly hand: Hand; readonly number: number }) {
             value={bet.reading}
             onChange={(reading) => write({ bet: { ...bet, reading, replies: {} } })}
           />
-          <TextField label={says.question} value={bet.ask} onChange={(ask) => write({ bet: { ...bet, ask } })} />
+          <TextField
+            label={says.question}
+            value={bet.ask}
+            onChange={(ask) => write({ bet: { ...bet, ask } })}
+          />
           <p className="second">{says.options}</p>
           {made?.options[at]?.map(({ condition, id, isRight }) => {
             const option = wantedText(tongue, condition);
@@ -122,7 +134,9 @@ function Act(props: Making & { readonly hand: Hand; readonly number: number }) {
                 key={id}
                 label={says.reply({ option })}
                 value={bet.replies[id] ?? ''}
-                onChange={(reply) => write({ bet: { ...bet, replies: { ...bet.replies, [id]: reply } } })}
+                onChange={(reply) =>
+                  write({ bet: { ...bet, replies: { ...bet.replies, [id]: reply } } })
+                }
               />
             );
           })}
@@ -153,7 +167,10 @@ function Ready({ tongue, lesson }: Spoken & { readonly lesson: Lesson }) {
   const player = usePlayer();
   const fragment = fragmentOf({ lesson, step: 0 });
   const save = (): void =>
-    saveFile('lesson.json', new Blob([JSON.stringify(lesson, null, 2)], { type: 'application/json' }));
+    saveFile(
+      'lesson.json',
+      new Blob([JSON.stringify(lesson, null, 2)], { type: 'application/json' }),
+    );
   return (
     <>
       {fragment === '' && <p>{says.tooLong}</p>}

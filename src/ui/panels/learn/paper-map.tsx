@@ -16,19 +16,32 @@ function spread(values: readonly number[], from: number, to: number): (value: nu
 
 export function PaperMap({ tongue: { words, says }, scene }: Spoken & { readonly scene: Scene }) {
   const { sites, fibres, clients, timeline } = scenarioOf(scene.run);
-  const x = spread(sites.map(({ lon }) => lon), SIDE, WIDTH - SIDE);
-  const y = spread(sites.map(({ lat }) => lat), HEIGHT - TOP, TOP);
+  const x = spread(
+    sites.map(({ lon }) => lon),
+    SIDE,
+    WIDTH - SIDE,
+  );
+  const y = spread(
+    sites.map(({ lat }) => lat),
+    HEIGHT - TOP,
+    TOP,
+  );
   const points = new Map(sites.map(({ id, lon, lat }) => [id, [x(lon), y(lat)] as const]));
   const acts = [...timeline, ...scene.run.interventions]
     .filter(({ at }) => at <= scene.until)
     .toSorted((a, b) => a.at - b.at)
     .flatMap((act) => (act.kind === 'cut' || act.kind === 'heal' ? [act] : []));
-  const isCut = (id: string): boolean => acts.findLast((act) => act.fibres.includes(id))?.kind === 'cut';
+  const isCut = (id: string): boolean =>
+    acts.findLast((act) => act.fibres.includes(id))?.kind === 'cut';
   return (
     <figure className="handout-map">
       <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">
         {fibres.map(({ id, a, b }) => (
-          <path key={id} d={`M${points.get(a)!.join()}L${points.get(b)!.join()}`} data-cut={isCut(id)} />
+          <path
+            key={id}
+            d={`M${points.get(a)!.join()}L${points.get(b)!.join()}`}
+            data-cut={isCut(id)}
+          />
         ))}
         {sites.map(({ id }) => {
           const [cx, cy] = points.get(id)!;

@@ -1,0 +1,167 @@
+/** The form of a lesson: the documentation's example, what is refused, readings, and the rules of an exercise. */
+import { describe, expect, test } from 'vitest';
+import { READINGS, Reader, conductIn, isMet, parseLesson, scenesOf, walk, withSeed } from '../../src/engine/index.ts';
+import type { Condition, Intervention, Lesson, Run } from '../../src/engine/index.ts';
+import { decodeLink, encodeLink } from '../../src/share/link.ts';
+import { fragmentOf, readLessonText } from '../../src/store/lesson/links.ts';
+import { ISLAND, ms, pay, runOf } from '../engine/runs.ts';
+import { EXAMPLE, PAGE, lessonOf } from './example.ts';
+
+const example = lessonOf(EXAMPLE);
+const rightIn = (lesson: Lesson) => [...walk(lesson)][2]!.right;
+
+describe('the documentation', () => {
+  test('has an example that runs as it says', () => {
+    expect([...walk(example)].map(({ holds }) => holds)).not.toContain(false);
+    expect(rightIn(example)).toEqual([1]);
+  });
+
+  test('names every reading', () => {
+    expect(Object.keys(READINGS).filter((kind) => !new RegExp(`[\`.]${kind}[\`.]`).test(PAGE))).toEqual([]);
+  });
+});
+
+describe('a bet that nobody touches has another right option', () => {
+  test('when the cut comes earlier', () => {
+    const earlier = lessonOf(EXAMPLE.replace('"35 ms"', '"15 ms"'));
+    expect(earlier.steps[2]!.bet).toEqual(example.steps[2]!.bet);
+    const seeds = Array.from({ length: process.env['PROVE'] ? 20 : 2 }, (_, i) => i + 1);
+    expect(seeds.map((seed) => rightIn(withSeed(earlier, seed)))).toEqual(seeds.map(() => [0]));
+  });
+
+  test('when the scenario keeps Ravi in the south', () => {
+    const settings = ['host', 'site'].map((field) => ({ path: `clients.ravi.${field}`, value: 'worli' }));
+    expect(rightIn({ ...example, run: { ...example.run, settings } })).toEqual([2]);
+  });
+
+  test('and none when the wallet holds more', () => {
+    const settings = [{ path: 'services.main.initial.wallet', value: 1000 }];
+    const marks = [...walk({ ...example, run: { ...example.run, settings } })];
+    expect(marks[2]).toMatchObject({ right: [], readings: { 'ravi.sees': 800 } });
+    expect(marks[1]!.holds).toBe(false);
+  });
+});
+
+describe('a lesson is refused with the field that is wrong', () => {
+  test.each([
+    ['"version": 1', '"version": 2', 'wrong-type', 'version'],
+    ['"mumbai"', '"pune"', 'unknown-reference', 'steps.0.scenario'],
+    ['"mumbai"', '{ "version": 1 }', 'missing', 'run.scenario.name'],
+    ['"gate": "hand"', '"right": 1', 'unknown-field', 'steps.0.right'],
+    ['"kind": "cut"', '"kind": "snip"', 'wrong-type', 'steps.0.acts.1.kind'],
+    ['"harbour"', '"tunnel"', 'unknown-reference', 'steps.0.interventions.1.fibres.2'],
+    ['"15 ms",', '"2 s",', 'contradicts', 'steps.0.acts.1.after'],
+    ['"plays": "1.5 s"', '"plays": "600 s"', 'out-of-range', 'steps.0.plays'],
+    ['"asha.says"', '"meera.says"', 'unknown-reference', 'steps.1'],
+    ['"asha.says"', '"asha.constructor"', 'unknown-reference', 'steps.1'],
+    ['"unknown"', '"pending"', 'unknown-reference', 'steps.1'],
+    ['"say": "afterwards"', '"say": "toString"', 'unknown-reference', 'steps.4'],
+    ['"say": "afterwards"', '"starts": 0', 'contradicts', 'steps.4.starts'],
+    ['"say": "afterwards"', '"gate": "hand"', 'missing', 'steps.4.acts'],
+    ['"say": "afterwards"', '"shown": { "service": "main", "key": "cart" }', 'unknown-reference', 'steps.4.shown'],
+    ['"hands": 4', '"space": [{ "say": "tap", "path": "services.main.read", "values": [9] }]', 'too-many-copies', 'steps.3.services.main.read'],
+    ['"Pending"', JSON.stringify('x'.repeat(241)), 'too-large', 'words.en.title'],
+  ])('%s as %s', (from, to, kind, path) => {
+    expect(EXAMPLE).toContain(from);
+    expect(readLessonText(EXAMPLE.replace(from, to))).toMatchObject({ ok: false, problem: { kind, path } });
+  });
+
+  test('more steps than the limit, and what is no object', () => {
+    const steps = Array.from({ length: 25 }, () => ({}));
+    expect(parseLesson({ ...example, steps })).toMatchObject({ problem: { kind: 'too-large', path: 'steps' } });
+    for (const data of [null, 7, 'lesson', []]) expect(parseLesson(data).ok).toBe(false);
+  });
+
+  test('but not for a byte order mark, a comment or Windows line ends', () => {
+    expect(lessonOf(`\uFEFF// Class 9\n${EXAMPLE}`.replaceAll('\n', '\r\n'))).toEqual(example);
+  });
+});
+
+describe('links', () => {
+  test('keep an own lesson and its step, and fit a QR code', () => {
+    const fragment = fragmentOf({ lesson: example, step: 2 });
+    expect(decodeLink(fragment)).toMatchObject({ value: { lesson: { of: example, step: 2, talk: 0 } } });
+    expect(fragment.length).toBeLessThan(1500);
+  });
+
+  test('are refused when the place in a lesson is none', () => {
+    const link = encodeLink({ run: runOf({}), playhead: 0, lesson: { of: 'pending', step: -1, talk: 0 } });
+    expect(link.ok && decodeLink(link.value)).toMatchObject({ problem: { kind: 'damaged', field: 'lesson' } });
+  });
+});
+
+test.each<[Condition, boolean]>([
+  [['lost', '>=', 2], true],
+  [['lost', '>=', 3], false],
+  [['lost', '<=', 1], false],
+  [['lost', '<=', 'stale'], true],
+  [['lost', 'is', 'stale'], false],
+  [['asha.sees', '<=', 5], false],
+  [['asha.sees', 'is', null], true],
+  [['asha.says', 'in', ['failed', 'unknown']], false],
+])('%j is met: %s', (condition, met) => {
+  expect(isMet(condition, { lost: 2, stale: 3, 'asha.says': 'ok', 'asha.sees': null })).toBe(met);
+});
+
+describe('readings', () => {
+  const cut = (millis: number): Intervention => ({ kind: 'cut', at: ms(millis), fibres: ISLAND });
+  const heal = (millis: number): Intervention => ({ kind: 'heal', at: ms(millis), fibres: ISLAND });
+  const read = (names: readonly string[], run: Partial<Run>) =>
+    Object.values(new Reader().read(names, { run: runOf({ seed: 7, ...run }), until: ms(8000), shown: null }, null));
+  const BOOKS = ['asha.told', 'asha.taken', 'ravi.told', 'ravi.taken'];
+  const hers = pay(ms(1000), 'asha', 200);
+
+  test.each([
+    ['never arrived', [hers, cut(1015)], [0, 0, 0, 0]],
+    ['arrived', [hers, cut(1035)], [0, 200, 0, 0]],
+    ['arrived, and Ravi paid from what it left', [hers, cut(1035), pay(ms(3000), 'ravi', 200)], [0, 200, 200, 200]],
+    ['never arrived, and Ravi paid as much', [hers, cut(1015), pay(ms(3000), 'ravi', 200)], [0, 0, 200, 200]],
+    [
+      'arrived, twice',
+      [hers, cut(1035), heal(2500), pay(ms(4000), 'asha', 200), cut(4035)],
+      [0, 400, 0, 0],
+    ],
+  ])('of a pending payment that %s', (_, interventions, books) => {
+    expect(read(BOOKS, { mode: 'cp', interventions })).toEqual(books);
+  });
+
+  test('of a confirmed payment that was overwritten', () => {
+    const interventions = [cut(500), hers, pay(ms(1500), 'ravi', 300), heal(2000)];
+    const names = [...BOOKS, 'lost', 'lostToClock', 'paid', 'broken.no-double-spend', 'andheri.sold', 'worli.shows'];
+    expect(read(names, { mode: 'ap', interventions })).toEqual([200, 0, 300, 300, 1, 0, 2, 1, 300, 300]);
+  });
+
+  test('are the same whether a run is read once or moment by moment, also after it was changed', () => {
+    const reader = new Reader();
+    const first = runOf({ mode: 'cp', interventions: [hers] });
+    const changed = { ...first, interventions: [hers, cut(1035)] };
+    const sittings = [[first, 1010], [first, 1500], [changed, 1600], [changed, 3000], [changed, 1020]] as const;
+    for (const [run, millis] of sittings) {
+      const sitting = { run, until: ms(millis), shown: null };
+      expect(reader.hashAt(sitting)).toBe(new Reader().hashAt(sitting));
+    }
+  });
+});
+
+describe('a try at an exercise', () => {
+  const exercise = example.steps[3]!.exercise!;
+  const set = { ...scenesOf(example)[3]!.run, interventions: [pay(ms(500), 'ravi', 50)] };
+  const hands = (count: number, client = 'asha') => [
+    ...set.interventions,
+    ...Array.from({ length: count }, (_, i) => pay(ms(2000 * (i + 1)), client, 50)),
+  ];
+
+  test.each<[string, Partial<Run>, string | null]>([
+    ['as many acts as it allows', { interventions: hands(4) }, null],
+    ['one act more', { interventions: hands(5) }, 'too-many'],
+    ['another phone', { interventions: hands(1, 'ravi') }, 'not-free'],
+    ['another kind of act', { interventions: [...hands(0), { kind: 'crash', at: ms(900), host: 'bkc' }] }, 'not-free'],
+    ['an act of the lesson taken back', { interventions: [] }, 'not-free'],
+    ['another rule', { mode: 'ap' }, 'not-free'],
+    ['another seed', { seed: 8 }, 'not-free'],
+    ['another scenario', { scenario: 'india' }, 'not-free'],
+    ['a richer wallet', { settings: [{ path: 'services.main.initial.wallet', value: 9 }] }, 'not-free'],
+  ])('with %s', (_, change, foul) => {
+    expect(conductIn(exercise, set, { ...set, ...change }).foul).toBe(foul);
+  });
+});

@@ -1,0 +1,311 @@
+/** Lessons on the page: walked to their ends, bet on, solved by hand, opened by link, and made. */
+import { act, cleanup, fireEvent, screen, within } from '@testing-library/react';
+import { describe, expect, it, vi } from 'vitest';
+import { LESSONS } from '../../src/engine/index.ts';
+import type { Lesson } from '../../src/engine/index.ts';
+import { encodeLink } from '../../src/share/link.ts';
+import { fragmentOf } from '../../src/store/lesson/links.ts';
+import { playerOf } from '../../src/store/lesson/player.ts';
+import { builtInLesson, stopsOf } from '../../src/store/lesson/talks.ts';
+import { SYSTEMS } from '../../src/store/run/systems.ts';
+import type { Language } from '../../src/store/state/state.ts';
+import { SHOWN_BY } from '../../src/ui/panels/learn/interview-panel.tsx';
+import { loadLearn } from '../../src/words/load-learn.ts';
+import { LANGUAGES } from '../../src/words/load.ts';
+import { EXAMPLE, lessonOf } from '../lesson/example.ts';
+import { examinerHere } from '../lesson/examiner.ts';
+import solutions from '../lesson/solutions.json' with { type: 'json' };
+import { openHouse } from './house.tsx';
+import { ISLAND, ms, pay, runOf } from './runs.ts';
+
+vi.setConfig({ testTimeout: 180_000 });
+
+const PROVE = Boolean(process.env['PROVE']);
+const SOON = { timeout: 60_000 };
+const button = (name: string | RegExp) => screen.getByRole('button', { name });
+const click = (name: string | RegExp) => fireEvent.click(button(name));
+const oneButton = () => document.querySelector<HTMLElement>('.lesson-on')!;
+const said = () => document.querySelector('.lesson-said')?.textContent;
+const press = (key: string) => fireEvent.keyDown(document.activeElement!, { key });
+
+async function openClass(options: { language?: Language; fragment?: string; seeds?: boolean } = {}) {
+  const { seeds, ...rest } = options;
+  const house = await openHouse({ ...rest, free: options.fragment === undefined });
+  const { app } = house.theatre;
+  const { open, work } = examinerHere(seeds);
+  const player = playerOf(app, open);
+  const now = () => player.store.getState();
+  /** Lets the page, its worker and the examiner finish what they have begun. */
+  const settle = async () => {
+    await act(() => vi.dynamicImportSettled());
+    house.settle();
+    act(work);
+    await act(() => vi.dynamicImportSettled());
+  };
+  /** To the end of the step that is playing, as the one button skips there. */
+  const skip = () => {
+    if (now().phase !== 'playing') return;
+    fireEvent.click(oneButton());
+    const { visit } = now();
+    house.until(() => now().phase !== 'playing' || now().visit !== visit);
+    act(work);
+  };
+  const start = async (lesson: Lesson, step = 0, talk = 0) => {
+    act(() => player.start({ lesson, step }, talk));
+    await settle();
+  };
+  await settle();
+  await settle();
+  return { house, app, player, now, settle, skip, start, says: await loadLearn(house.language) };
+}
+
+const pending = builtInLesson('pending')!;
+
+describe('each lesson is walked to its end, and every option is chosen once', () => {
+  const cases = LESSONS.flatMap((lesson, index) =>
+    LANGUAGES.map((language) => ({ lesson, language, id: lesson.id })).filter(
+      (_, which) => PROVE || (which === index % 3 && ['pending', 'beat', 'down'].includes(lesson.id)),
+    ),
+  );
+
+  it.each(cases)('$id in $language', async ({ lesson, language }) => {
+    const { house, now, settle, skip, start, says } = await openClass({ language });
+    const words = (says.lessons as Record<string, Record<string, string>>)[lesson.id]!;
+    await start(lesson);
+    const heard = new Set<string>();
+    const hear = () => {
+      heard.add(now().lesson!.steps[now().step]!.say!);
+      expect(said()).not.toMatch(/[{}…]/);
+      expect(said()).not.toContain(says.lesson.otherwise);
+    };
+    while (now().lesson === lesson && house.state().panel === null) {
+      const { step, phase } = now();
+      const { bet, say } = lesson.steps[step]!;
+      expect(said()).toContain(words[say!]!.split('{')[0]);
+      hear();
+      for (const [index, option] of (bet?.options ?? []).entries()) {
+        if (index > 0) await start(lesson, step);
+        const group = screen.getByRole('group', { name: words[bet!.ask!]! });
+        fireEvent.click(within(group).getByRole('button', { name: `${index + 1} ${words[option.say!]}` }));
+        fireEvent.click(oneButton());
+        skip();
+        const [right] = now().marks[step]!.right;
+        expect(said()).toContain(`${says.bet.runSays}: ${words[bet!.options[right!]!.say!]}`);
+        expect(said()).toContain(index === right ? says.bet.right : words[option.reply!]);
+        hear();
+      }
+      if (!bet && phase === 'waiting') fireEvent.click(oneButton());
+      skip();
+      if (now().step === step) fireEvent.click(oneButton());
+      await settle();
+    }
+    expect([...heard]).toEqual(lesson.steps.map(({ say }) => say));
+  });
+});
+
+describe('a bet', () => {
+  it('holds time, takes a digit and Enter, and is then held against other delays', async () => {
+    const { house, now, settle, start } = await openClass({ seeds: true });
+    await start(pending, 2);
+    press(' ');
+    house.settle();
+    expect(house.state().playhead).toBe(ms(1000));
+    expect(oneButton()).toHaveTextContent('Just show me');
+    press('1');
+    expect(button('1 ₹600, as before')).toHaveAttribute('aria-pressed', 'true');
+    expect(house.state().run.interventions).toHaveLength(3);
+    press('Enter');
+    house.until(() => now().phase === 'over');
+    await settle();
+    expect(house.state()).toMatchObject({ playhead: ms(2500), playing: false });
+    expect(said()).toMatch(/You said: ₹600, as before.*The run says: ₹400.*polite No.*Ravi sees: ₹400.*same in 20 of 20/);
+  });
+
+  it('refuses hands meanwhile, and says whose turn it is', async () => {
+    const { house, app, start, says } = await openClass();
+    await start(pending);
+    act(() => app.actions.cut(['airoli']));
+    expect(house.state().notice).toEqual({ key: 'told', parameters: { story: says.lesson.led } });
+    act(() => app.actions.startAgain());
+    house.settle();
+    expect(house.state().run.interventions).toHaveLength(3);
+    click('Leave lesson');
+    await screen.findByRole('button', { name: 'More' }, SOON);
+    expect(house.state()).toMatchObject({ lesson: null, stopAt: null });
+  });
+});
+
+describe('an exercise', () => {
+  it('is solved by hand, and no longer once that is undone', async () => {
+    const { settle, start } = await openClass();
+    await start(builtInLesson('refuse')!, 4);
+    const line = () => screen.getByRole('listitem').textContent;
+    expect(line()).toBe('Not met: Copies on the largest side: 5 (goal: at most 2)');
+    for (const side of ['South Mumbai', 'Navi Mumbai']) {
+      click(`Cut off: ${side}`);
+      await settle();
+    }
+    expect(line()).toBe('Met: Copies on the largest side: 2 (goal: at most 2)');
+    expect(screen.getByText('Solved.')).toBeVisible();
+    click('Undo');
+    await settle();
+    await settle();
+    expect(line()).toMatch(/^Not met: .*: 3/);
+    expect(screen.queryByText('Solved.')).toBeNull();
+  });
+
+  it('is judged again for whoever opens a solution, and not solved by what it forbids', async () => {
+    const { app, now, settle, says } = await openClass({ fragment: solutions['pending twice'] });
+    expect(screen.getByText('Solved.')).toBeVisible();
+    const { run, playhead } = now().solution!;
+    const forged = { run: { ...run, seed: 8 }, playhead };
+    act(() => app.actions.openLink(fragmentOf({ lesson: pending, step: 3 }, forged)));
+    await settle();
+    await settle();
+    expect(screen.getByText(says.task.notFree)).toBeVisible();
+    expect(screen.queryByText('Solved.')).toBeNull();
+  });
+
+  it('without a solution is done when the page has tried all settings', async () => {
+    const { house, settle, start } = await openClass();
+    await start(builtInLesson('quorum')!, 5);
+    expect(oneButton()).toHaveTextContent('Skip');
+    click('Try all 25');
+    const panel = await screen.findByRole('dialog', { name: 'All settings' }, SOON);
+    await settle();
+    expect(panel).toHaveTextContent('25 settings tried, none reaches the goal.');
+    fireEvent.click(within(panel).getByRole('button', { name: /^W\s4 R\s1/ }));
+    await settle();
+    expect(house.state().run.settings.map(({ value }) => value)).toEqual([4, 1]);
+    expect(oneButton()).toHaveTextContent('Next');
+  });
+
+  it('to beat the theorem says what each answer loses', async () => {
+    const { start } = await openClass();
+    await start(builtInLesson('beat')!, 4);
+    const answer = (who: string, name: string) =>
+      fireEvent.click(within(screen.getByRole('group', { name: who })).getByRole('button', { name }));
+    const lost = ['Paid', 'No answer'].flatMap((first) =>
+      ['₹500', '₹100', 'No answer'].map((second) => {
+        answer('Mumbai tells Asha', first);
+        answer('Delhi tells Ravi', second);
+        const worlds = [...document.querySelectorAll('.lesson-worlds p')];
+        return worlds.map(({ textContent }) => textContent.match(/[CA](?= is lost)/g)?.join('') ?? '-').join(' ');
+      }),
+    );
+    expect(lost).toEqual(['C -', '- C', 'A A', 'A -', 'CA C', 'A A']);
+    expect(screen.getByText('None is without fault.')).toBeVisible();
+  });
+});
+
+describe('a link', () => {
+  it('of a step is the address, and a reload leads back to it', async () => {
+    const first = await openClass();
+    await first.start(pending, 2, 20);
+    act(() => first.app.save());
+    const { fragment } = first.house.theatre.address;
+    cleanup();
+    const { now } = await openClass({ fragment });
+    expect(now()).toMatchObject({ lesson: pending, step: 2, talk: 20, phase: 'waiting' });
+  });
+
+  it.each([
+    [EXAMPLE.replace(/"is", 400\]\],\s+"reply"/, '"is", 1]], "reply"'), /Step 3: exactly one .* 0\. .*Ravi sees: ₹400/],
+    [EXAMPLE.replace(/"is", 600\]\],\s+"reply"/, '">=", 1]], "reply"'), /Right in this run: 2/],
+  ])('of a bet without exactly one right option is refused, with the readings', async (text, why) => {
+    await openClass({ fragment: fragmentOf({ lesson: lessonOf(text), step: 0 }) });
+    expect(screen.getByRole('alert')).toHaveTextContent(why);
+  });
+
+  it('of a lesson that this page does not have says so, and leaves its run', async () => {
+    const link = encodeLink({ run: runOf({}), playhead: 0, lesson: { of: 'later', step: 0, talk: 0 } });
+    const { house } = await openClass({ fragment: link.ok ? link.value : '' });
+    await screen.findByText(/no lesson called “later”/, {}, SOON);
+    fireEvent.click(oneButton());
+    expect(house.state().lesson).toBeNull();
+  });
+
+  it('whose caption is untrue of its run says that, with the readings', async () => {
+    const lesson = lessonOf(EXAMPLE.replace('"15 ms"', '"35 ms"'));
+    await openClass({ fragment: fragmentOf({ lesson, step: 1 }) });
+    expect(said()).toMatch(/sees ₹400.*This run came out otherwise\. Asha’s payment: Pending · Ravi sees: ₹400/);
+  });
+});
+
+it('a teacher makes a lesson of her run, and a pupil opens it in another language', async () => {
+  const { house, app, settle } = await openClass();
+  const interventions = [{ kind: 'cut' as const, at: ms(1600), fibres: ISLAND }, pay(ms(9000), 'asha', 400)];
+  act(() => app.actions.openFile(JSON.stringify({ ...runOf({ mode: 'cp', interventions }), playhead: ms(11_000) })));
+  await settle();
+  act(() => app.actions.openPanel('maker'));
+  const write = (field: HTMLElement, value: string) => fireEvent.change(field, { target: { value } });
+  const hers = within(await screen.findByRole('region', { name: '2. Asha: pay ₹400' }, SOON));
+  write(screen.getByLabelText('Title'), '<b>South</b> {x}');
+  write(hers.getByLabelText('What you say here'), 'She has the money.');
+  fireEvent.click(hers.getByLabelText('Ask before this'));
+  await settle();
+  expect(hers.getByText('Failed: right in this run')).toBeVisible();
+  write(hers.getByLabelText(/reply to “Paid”/), 'Two of five cannot decide.');
+  fireEvent.click(screen.getByLabelText('Set a task'));
+  await settle();
+  write(screen.getByLabelText('Must be'), '"ok"');
+  await settle();
+  expect(screen.getByRole('alert')).toHaveTextContent('once your own run reaches its goal');
+  write(screen.getByLabelText('Must be'), '"failed"');
+  await settle();
+  const link = await screen.findByDisplayValue<HTMLInputElement>(/#1\./, {}, SOON);
+  const fragment = link.value.split('#')[1]!;
+  click('Try it');
+  await settle();
+  click('Leave lesson');
+  expect(await screen.findByLabelText('Title', {}, SOON)).toHaveValue('<b>South</b> {x}');
+  expect(house.state().run.interventions).toEqual(interventions);
+  cleanup();
+
+  const pupil = await openClass({ fragment, language: 'hi' });
+  expect(button(/^<b>South<\/b> \{x\}/)).toBeVisible();
+  click('काटिए: साउथ मुंबई');
+  pupil.skip();
+  click('आगे');
+  await pupil.settle();
+  click(/पेमेंट हुआ$/);
+  fireEvent.click(oneButton());
+  pupil.skip();
+  expect(said()).toMatch(/रन में हुआ: फ़ेल.*Two of five cannot decide/);
+});
+
+it('a clicker leads through a talk, from lesson to lesson, to the card', async () => {
+  const { house, now, settle } = await openClass();
+  act(() => house.theatre.app.actions.openPanel('hall'));
+  fireEvent.click(await screen.findByLabelText('10 min', {}, SOON));
+  click('Start on the projector');
+  await settle();
+  await settle();
+  const seen = new Set<string>();
+  for (let presses = 0; presses < 40 && house.state().panel === null; presses++) {
+    seen.add(`${now().lesson!.id} ${now().step}`);
+    press('PageDown');
+    await settle();
+  }
+  expect([...seen]).toEqual(stopsOf(10).map(({ lesson, step }) => `${lesson.id} ${step}`));
+  const card = await screen.findByRole('dialog', { name: 'C, A, P on one card' }, SOON);
+  const linked = [...card.querySelectorAll('.learn-chose button')];
+  const named = Object.keys((await loadLearn('en')).card.chose);
+  expect(linked).toHaveLength(named.filter((name) => SYSTEMS.includes(name)).length);
+});
+
+it('an interview question keeps our answer back, and leads to a step that exists', async () => {
+  const { house, now, says } = await openClass();
+  for (const [id, say] of Object.values(SHOWN_BY).filter((by) => by.length > 1))
+    expect(builtInLesson(id)!.steps.map((step) => step.say)).toContain(say);
+  act(() => house.theatre.app.actions.openPanel('interview'));
+  const [question, answer] = says.interview.questions.timeout;
+  const part = within((await screen.findByText(question!, {}, SOON)).closest('details')!);
+  fireEvent.click(part.getByText('Say it yourself'));
+  expect(part.getByText(/Seconds left: 30/)).toBeInTheDocument();
+  expect(part.queryByText(answer!)).toBeNull();
+  fireEvent.click(part.getByText('Our answer'));
+  expect(part.getByText(answer!)).toBeInTheDocument();
+  fireEvent.click(part.getByText('Show it'));
+  expect(now().lesson).toBe(pending);
+});
