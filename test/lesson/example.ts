@@ -4,7 +4,10 @@ import { join } from 'node:path';
 import type { Lesson } from '../../src/engine/index.ts';
 import { readLessonText } from '../../src/store/lesson/links.ts';
 
-export const PAGE = readFileSync(join(import.meta.dirname, '../../src/engine/lesson/README.md'), 'utf8');
+export const PAGE = readFileSync(
+  join(import.meta.dirname, '../../src/engine/lesson/README.md'),
+  'utf8',
+);
 export const EXAMPLE = /```json\n(.*?)```/s.exec(PAGE)![1]!;
 
 export function lessonOf(text: string): Lesson {

@@ -1,6 +1,15 @@
 /** The form of a lesson: the documentation's example, what is refused, readings, and the rules of an exercise. */
 import { describe, expect, test } from 'vitest';
-import { READINGS, Reader, conductIn, isMet, parseLesson, scenesOf, walk, withSeed } from '../../src/engine/index.ts';
+import {
+  READINGS,
+  Reader,
+  conductIn,
+  isMet,
+  parseLesson,
+  scenesOf,
+  walk,
+  withSeed,
+} from '../../src/engine/index.ts';
 import type { Condition, Intervention, Lesson, Run } from '../../src/engine/index.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
 import { fragmentOf, readLessonText } from '../../src/store/lesson/links.ts';
@@ -17,20 +26,25 @@ describe('the documentation', () => {
   });
 
   test('names every reading', () => {
-    expect(Object.keys(READINGS).filter((kind) => !new RegExp(`[\`.]${kind}[\`.]`).test(PAGE))).toEqual([]);
+    expect(
+      Object.keys(READINGS).filter((kind) => !new RegExp(`[\`.]${kind}[\`.]`).test(PAGE)),
+    ).toEqual([]);
   });
 });
 
 describe('a bet that nobody touches has another right option', () => {
   test('when the cut comes earlier', () => {
-    const earlier = lessonOf(EXAMPLE.replace('"35 ms"', '"15 ms"'));
+    const earlier = lessonOf(EXAMPLE.replace('"40 ms"', '"15 ms"'));
     expect(earlier.steps[2]!.bet).toEqual(example.steps[2]!.bet);
     const seeds = Array.from({ length: process.env['PROVE'] ? 20 : 2 }, (_, i) => i + 1);
     expect(seeds.map((seed) => rightIn(withSeed(earlier, seed)))).toEqual(seeds.map(() => [0]));
   });
 
   test('when the scenario keeps Ravi in the south', () => {
-    const settings = ['host', 'site'].map((field) => ({ path: `clients.ravi.${field}`, value: 'worli' }));
+    const settings = ['host', 'site'].map((field) => ({
+      path: `clients.ravi.${field}`,
+      value: 'worli',
+    }));
     expect(rightIn({ ...example, run: { ...example.run, settings } })).toEqual([2]);
   });
 
@@ -58,17 +72,32 @@ describe('a lesson is refused with the field that is wrong', () => {
     ['"say": "afterwards"', '"say": "toString"', 'unknown-reference', 'steps.4'],
     ['"say": "afterwards"', '"starts": 0', 'contradicts', 'steps.4.starts'],
     ['"say": "afterwards"', '"gate": "hand"', 'missing', 'steps.4.acts'],
-    ['"say": "afterwards"', '"shown": { "service": "main", "key": "cart" }', 'unknown-reference', 'steps.4.shown'],
-    ['"hands": 4', '"space": [{ "say": "tap", "path": "services.main.read", "values": [9] }]', 'too-many-copies', 'steps.3.services.main.read'],
+    [
+      '"say": "afterwards"',
+      '"shown": { "service": "main", "key": "cart" }',
+      'unknown-reference',
+      'steps.4.shown',
+    ],
+    [
+      '"hands": 4',
+      '"space": [{ "say": "tap", "path": "services.main.read", "values": [9] }]',
+      'too-many-copies',
+      'steps.3.services.main.read',
+    ],
     ['"Pending"', JSON.stringify('x'.repeat(241)), 'too-large', 'words.en.title'],
   ])('%s as %s', (from, to, kind, path) => {
     expect(EXAMPLE).toContain(from);
-    expect(readLessonText(EXAMPLE.replace(from, to))).toMatchObject({ ok: false, problem: { kind, path } });
+    expect(readLessonText(EXAMPLE.replace(from, to))).toMatchObject({
+      ok: false,
+      problem: { kind, path },
+    });
   });
 
   test('more steps than the limit, and what is no object', () => {
     const steps = Array.from({ length: 25 }, () => ({}));
-    expect(parseLesson({ ...example, steps })).toMatchObject({ problem: { kind: 'too-large', path: 'steps' } });
+    expect(parseLesson({ ...example, steps })).toMatchObject({
+      problem: { kind: 'too-large', path: 'steps' },
+    });
     for (const data of [null, 7, 'lesson', []]) expect(parseLesson(data).ok).toBe(false);
   });
 
@@ -80,13 +109,21 @@ describe('a lesson is refused with the field that is wrong', () => {
 describe('links', () => {
   test('keep an own lesson and its step, and fit a QR code', () => {
     const fragment = fragmentOf({ lesson: example, step: 2 });
-    expect(decodeLink(fragment)).toMatchObject({ value: { lesson: { of: example, step: 2, talk: 0 } } });
+    expect(decodeLink(fragment)).toMatchObject({
+      value: { lesson: { of: example, step: 2, talk: 0 } },
+    });
     expect(fragment.length).toBeLessThan(1500);
   });
 
   test('are refused when the place in a lesson is none', () => {
-    const link = encodeLink({ run: runOf({}), playhead: 0, lesson: { of: 'pending', step: -1, talk: 0 } });
-    expect(link.ok && decodeLink(link.value)).toMatchObject({ problem: { kind: 'damaged', field: 'lesson' } });
+    const link = encodeLink({
+      run: runOf({}),
+      playhead: 0,
+      lesson: { of: 'pending', step: -1, talk: 0 },
+    });
+    expect(link.ok && decodeLink(link.value)).toMatchObject({
+      problem: { kind: 'damaged', field: 'lesson' },
+    });
   });
 });
 
@@ -107,15 +144,29 @@ describe('readings', () => {
   const cut = (millis: number): Intervention => ({ kind: 'cut', at: ms(millis), fibres: ISLAND });
   const heal = (millis: number): Intervention => ({ kind: 'heal', at: ms(millis), fibres: ISLAND });
   const read = (names: readonly string[], run: Partial<Run>) =>
-    Object.values(new Reader().read(names, { run: runOf({ seed: 7, ...run }), until: ms(8000), shown: null }, null));
+    Object.values(
+      new Reader().read(
+        names,
+        { run: runOf({ seed: 7, ...run }), until: ms(8000), shown: null },
+        null,
+      ),
+    );
   const BOOKS = ['asha.told', 'asha.taken', 'ravi.told', 'ravi.taken'];
   const hers = pay(ms(1000), 'asha', 200);
 
   test.each([
     ['never arrived', [hers, cut(1015)], [0, 0, 0, 0]],
     ['arrived', [hers, cut(1035)], [0, 200, 0, 0]],
-    ['arrived, and Ravi paid from what it left', [hers, cut(1035), pay(ms(3000), 'ravi', 200)], [0, 200, 200, 200]],
-    ['never arrived, and Ravi paid as much', [hers, cut(1015), pay(ms(3000), 'ravi', 200)], [0, 0, 200, 200]],
+    [
+      'arrived, and Ravi paid from what it left',
+      [hers, cut(1035), pay(ms(3000), 'ravi', 200)],
+      [0, 200, 200, 200],
+    ],
+    [
+      'never arrived, and Ravi paid as much',
+      [hers, cut(1015), pay(ms(3000), 'ravi', 200)],
+      [0, 0, 200, 200],
+    ],
     [
       'arrived, twice',
       [hers, cut(1035), heal(2500), pay(ms(4000), 'asha', 200), cut(4035)],
@@ -127,15 +178,31 @@ describe('readings', () => {
 
   test('of a confirmed payment that was overwritten', () => {
     const interventions = [cut(500), hers, pay(ms(1500), 'ravi', 300), heal(2000)];
-    const names = [...BOOKS, 'lost', 'lostToClock', 'paid', 'broken.no-double-spend', 'andheri.sold', 'worli.shows'];
-    expect(read(names, { mode: 'ap', interventions })).toEqual([200, 0, 300, 300, 1, 0, 2, 1, 300, 300]);
+    const names = [
+      ...BOOKS,
+      'lost',
+      'lostToClock',
+      'paid',
+      'broken.no-double-spend',
+      'andheri.sold',
+      'worli.shows',
+    ];
+    expect(read(names, { mode: 'ap', interventions })).toEqual([
+      200, 0, 300, 300, 1, 0, 2, 1, 300, 300,
+    ]);
   });
 
   test('are the same whether a run is read once or moment by moment, also after it was changed', () => {
     const reader = new Reader();
     const first = runOf({ mode: 'cp', interventions: [hers] });
     const changed = { ...first, interventions: [hers, cut(1035)] };
-    const sittings = [[first, 1010], [first, 1500], [changed, 1600], [changed, 3000], [changed, 1020]] as const;
+    const sittings = [
+      [first, 1010],
+      [first, 1500],
+      [changed, 1600],
+      [changed, 3000],
+      [changed, 1020],
+    ] as const;
     for (const [run, millis] of sittings) {
       const sitting = { run, until: ms(millis), shown: null };
       expect(reader.hashAt(sitting)).toBe(new Reader().hashAt(sitting));
@@ -155,12 +222,20 @@ describe('a try at an exercise', () => {
     ['as many acts as it allows', { interventions: hands(4) }, null],
     ['one act more', { interventions: hands(5) }, 'too-many'],
     ['another phone', { interventions: hands(1, 'ravi') }, 'not-free'],
-    ['another kind of act', { interventions: [...hands(0), { kind: 'crash', at: ms(900), host: 'bkc' }] }, 'not-free'],
+    [
+      'another kind of act',
+      { interventions: [...hands(0), { kind: 'crash', at: ms(900), host: 'bkc' }] },
+      'not-free',
+    ],
     ['an act of the lesson taken back', { interventions: [] }, 'not-free'],
     ['another rule', { mode: 'ap' }, 'not-free'],
     ['another seed', { seed: 8 }, 'not-free'],
     ['another scenario', { scenario: 'india' }, 'not-free'],
-    ['a richer wallet', { settings: [{ path: 'services.main.initial.wallet', value: 9 }] }, 'not-free'],
+    [
+      'a richer wallet',
+      { settings: [{ path: 'services.main.initial.wallet', value: 9 }] },
+      'not-free',
+    ],
   ])('with %s', (_, change, foul) => {
     expect(conductIn(exercise, set, { ...set, ...change }).foul).toBe(foul);
   });

@@ -14,10 +14,10 @@ import {
   wordsOf,
 } from '../../src/engine/index.ts';
 import type { Lesson } from '../../src/engine/index.ts';
-import { decodeLink } from '../../src/share/link.ts';
+import { LANGUAGES, decodeLink } from '../../src/share/link.ts';
 import { SHEET, TALKS, builtInLesson, minutesOf, stopsOf } from '../../src/store/lesson/talks.ts';
 import { loadLearn } from '../../src/words/load-learn.ts';
-import { LANGUAGES } from '../../src/words/load.ts';
+
 import solutions from './solutions.json' with { type: 'json' };
 
 /** Lessons with crowds take a second a run. */
@@ -44,13 +44,25 @@ const HOPELESS = ['quorum andRight', 'beat choose'];
 
 describe.each(LESSONS)('$id', (lesson) => {
   test('says what is so, has one right option in each bet, and begins no exercise solved', () => {
-    const seeds = [lesson.run.seed, ...Array.from({ length: seedsOf(lesson) }, (_, i) => 8 + i)];
+    const seeds = [lesson.run.seed, ...Array.from({ length: seedsOf(lesson) }, (_, i) => (i + 1 < lesson.run.seed ? i + 1 : i + 2))];
     for (const seed of seeds) {
-      const steps = [...walk(withSeed(lesson, seed))].map((marked, i) => ({ ...lesson.steps[i]!, marked }));
-      const right = steps.flatMap(({ bet, marked }) => marked.right.map((i) => bet!.options[i]!.say));
+      const steps = [...walk(withSeed(lesson, seed))].map((marked, i) => ({
+        ...lesson.steps[i]!,
+        marked,
+      }));
+      const right = steps.flatMap(({ bet, marked }) =>
+        marked.right.map((i) => bet!.options[i]!.say),
+      );
       const untrue = steps.filter(({ marked }) => !marked.holds);
-      const solved = steps.filter(({ exercise, marked }) => exercise && allMet(exercise.goal, marked.readings));
-      expect({ seed, right, untrue, solved }).toEqual({ seed, right: RIGHT[lesson.id], untrue: [], solved: [] });
+      const solved = steps.filter(
+        ({ exercise, marked }) => exercise && allMet(exercise.goal, marked.readings),
+      );
+      expect({ seed, right, untrue, solved }).toEqual({
+        seed,
+        right: RIGHT[lesson.id],
+        untrue: [],
+        solved: [],
+      });
     }
   });
 
@@ -74,7 +86,9 @@ describe.each(LESSONS)('$id', (lesson) => {
 
 describe('exercises', () => {
   test('each has a recorded solution, unless it is set to have none', () => {
-    const all = LESSONS.flatMap(({ id, steps }) => steps.flatMap((one) => (one.exercise ? `${id} ${one.say}` : [])));
+    const all = LESSONS.flatMap(({ id, steps }) =>
+      steps.flatMap((one) => (one.exercise ? `${id} ${one.say}` : [])),
+    );
     expect(all.filter((name) => !HOPELESS.includes(name))).toEqual(Object.keys(solutions));
   });
 
@@ -86,8 +100,15 @@ describe('exercises', () => {
     const { say, exercise } = lesson.steps[place!.step]!;
     const scene = scenesOf(lesson)[place!.step]!;
     expect(`${lesson.id} ${say}`).toBe(name);
-    const readings = new Reader().read(readingsIn(exercise!.goal), { ...scene, run, until: playhead }, null);
-    expect({ readings, isMet: allMet(exercise!.goal, readings) }).toEqual({ readings, isMet: true });
+    const readings = new Reader().read(
+      readingsIn(exercise!.goal),
+      { ...scene, run, until: playhead },
+      null,
+    );
+    expect({ readings, isMet: allMet(exercise!.goal, readings) }).toEqual({
+      readings,
+      isMet: true,
+    });
     expect(conductIn(exercise!, scene.run, run).foul).toBeNull();
   });
 
@@ -123,7 +144,10 @@ describe('beat the theorem', () => {
   });
 
   test('without the cut there are answers that nobody can fault', () => {
-    const steps = beat.steps.map((step) => ({ ...step, acts: step.acts?.filter(({ kind }) => kind !== 'cut') ?? [] }));
+    const steps = beat.steps.map((step) => ({
+      ...step,
+      acts: step.acts?.filter(({ kind }) => kind !== 'cut') ?? [],
+    }));
     const asked = beat.steps.findIndex(({ bet }) => bet);
     const { right } = [...walk({ ...beat, steps })][asked]!;
     expect(right.map((i) => beat.steps[asked]!.bet!.options[i]!.say)).toEqual(['ifIGuess']);

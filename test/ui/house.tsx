@@ -46,9 +46,12 @@ export async function openHouse(
     free?: boolean;
     /** Told whenever React has changed the page. */
     onCommit?: () => void;
+    /** Before anything is drawn. */
+    prepare?: (theatre: Theatre) => void;
   } = {},
 ): Promise<House> {
   const theatre = openTheatre(options);
+  options.prepare?.(theatre);
   const language = options.language ?? 'en';
   const words = await loadWords(language);
   await fetchPanels(language);

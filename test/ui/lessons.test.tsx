@@ -3,7 +3,7 @@ import { act, cleanup, fireEvent, screen, within } from '@testing-library/react'
 import { describe, expect, it, vi } from 'vitest';
 import { LESSONS } from '../../src/engine/index.ts';
 import type { Lesson } from '../../src/engine/index.ts';
-import { encodeLink } from '../../src/share/link.ts';
+import { LANGUAGES, encodeLink } from '../../src/share/link.ts';
 import { fragmentOf } from '../../src/store/lesson/links.ts';
 import { playerOf } from '../../src/store/lesson/player.ts';
 import { builtInLesson, stopsOf } from '../../src/store/lesson/talks.ts';
@@ -11,7 +11,7 @@ import { SYSTEMS } from '../../src/store/run/systems.ts';
 import type { Language } from '../../src/store/state/state.ts';
 import { SHOWN_BY } from '../../src/ui/panels/learn/interview-panel.tsx';
 import { loadLearn } from '../../src/words/load-learn.ts';
-import { LANGUAGES } from '../../src/words/load.ts';
+
 import { EXAMPLE, lessonOf } from '../lesson/example.ts';
 import { examinerHere } from '../lesson/examiner.ts';
 import solutions from '../lesson/solutions.json' with { type: 'json' };
@@ -28,12 +28,14 @@ const oneButton = () => document.querySelector<HTMLElement>('.lesson-on')!;
 const said = () => document.querySelector('.lesson-said')?.textContent;
 const press = (key: string) => fireEvent.keyDown(document.activeElement!, { key });
 
-async function openClass(options: { language?: Language; fragment?: string; seeds?: boolean } = {}) {
+async function openClass(
+  options: { language?: Language; fragment?: string; seeds?: boolean } = {},
+) {
   const { seeds, ...rest } = options;
-  const house = await openHouse({ ...rest, free: options.fragment === undefined });
-  const { app } = house.theatre;
   const { open, work } = examinerHere(seeds);
-  const player = playerOf(app, open);
+  const house = await openHouse({ ...rest, free: options.fragment === undefined, prepare: ({ app }) => void playerOf(app, open) });
+  const { app } = house.theatre;
+  const player = playerOf(app);
   const now = () => player.store.getState();
   /** Lets the page, its worker and the examiner finish what they have begun. */
   const settle = async () => {
@@ -64,7 +66,8 @@ const pending = builtInLesson('pending')!;
 describe('each lesson is walked to its end, and every option is chosen once', () => {
   const cases = LESSONS.flatMap((lesson, index) =>
     LANGUAGES.map((language) => ({ lesson, language, id: lesson.id })).filter(
-      (_, which) => PROVE || (which === index % 3 && ['pending', 'beat', 'down'].includes(lesson.id)),
+      (_, which) =>
+        PROVE || (which === index % 3 && ['pending', 'beat', 'down'].includes(lesson.id)),
     ),
   );
 
@@ -86,7 +89,9 @@ describe('each lesson is walked to its end, and every option is chosen once', ()
       for (const [index, option] of (bet?.options ?? []).entries()) {
         if (index > 0) await start(lesson, step);
         const group = screen.getByRole('group', { name: words[bet!.ask!]! });
-        fireEvent.click(within(group).getByRole('button', { name: `${index + 1} ${words[option.say!]}` }));
+        fireEvent.click(
+          within(group).getByRole('button', { name: `${index + 1} ${words[option.say!]}` }),
+        );
         fireEvent.click(oneButton());
         skip();
         const [right] = now().marks[step]!.right;
@@ -118,7 +123,9 @@ describe('a bet', () => {
     house.until(() => now().phase === 'over');
     await settle();
     expect(house.state()).toMatchObject({ playhead: ms(2500), playing: false });
-    expect(said()).toMatch(/You said: ₹600, as before.*The run says: ₹400.*polite No.*Ravi sees: ₹400.*same in 20 of 20/);
+    expect(said()).toMatch(
+      /You said: ₹600, as before.*The run says: ₹400.*polite No.*Ravi sees: ₹400.*same in 20 of 20/,
+    );
   });
 
   it('refuses hands meanwhile, and says whose turn it is', async () => {
@@ -184,13 +191,17 @@ describe('an exercise', () => {
     const { start } = await openClass();
     await start(builtInLesson('beat')!, 4);
     const answer = (who: string, name: string) =>
-      fireEvent.click(within(screen.getByRole('group', { name: who })).getByRole('button', { name }));
+      fireEvent.click(
+        within(screen.getByRole('group', { name: who })).getByRole('button', { name }),
+      );
     const lost = ['Paid', 'No answer'].flatMap((first) =>
       ['₹500', '₹100', 'No answer'].map((second) => {
         answer('Mumbai tells Asha', first);
         answer('Delhi tells Ravi', second);
         const worlds = [...document.querySelectorAll('.lesson-worlds p')];
-        return worlds.map(({ textContent }) => textContent.match(/[CA](?= is lost)/g)?.join('') ?? '-').join(' ');
+        return worlds
+          .map(({ textContent }) => textContent.match(/[CA](?= is lost)/g)?.join('') ?? '-')
+          .join(' ');
       }),
     );
     expect(lost).toEqual(['C -', '- C', 'A A', 'A -', 'CA C', 'A A']);
@@ -210,15 +221,25 @@ describe('a link', () => {
   });
 
   it.each([
-    [EXAMPLE.replace(/"is", 400\]\],\s+"reply"/, '"is", 1]], "reply"'), /Step 3: exactly one .* 0\. .*Ravi sees: ₹400/],
+    [
+      EXAMPLE.replace(/"is", 400\]\],\s+"reply"/, '"is", 1]], "reply"'),
+      /Step 3: exactly one .* 0\. .*Ravi sees: ₹400/,
+    ],
     [EXAMPLE.replace(/"is", 600\]\],\s+"reply"/, '">=", 1]], "reply"'), /Right in this run: 2/],
-  ])('of a bet without exactly one right option is refused, with the readings', async (text, why) => {
-    await openClass({ fragment: fragmentOf({ lesson: lessonOf(text), step: 0 }) });
-    expect(screen.getByRole('alert')).toHaveTextContent(why);
-  });
+  ])(
+    'of a bet without exactly one right option is refused, with the readings',
+    async (text, why) => {
+      await openClass({ fragment: fragmentOf({ lesson: lessonOf(text), step: 0 }) });
+      expect(screen.getByRole('alert')).toHaveTextContent(why);
+    },
+  );
 
   it('of a lesson that this page does not have says so, and leaves its run', async () => {
-    const link = encodeLink({ run: runOf({}), playhead: 0, lesson: { of: 'later', step: 0, talk: 0 } });
+    const link = encodeLink({
+      run: runOf({}),
+      playhead: 0,
+      lesson: { of: 'later', step: 0, talk: 0 },
+    });
     const { house } = await openClass({ fragment: link.ok ? link.value : '' });
     await screen.findByText(/no lesson called “later”/, {}, SOON);
     fireEvent.click(oneButton());
@@ -226,19 +247,29 @@ describe('a link', () => {
   });
 
   it('whose caption is untrue of its run says that, with the readings', async () => {
-    const lesson = lessonOf(EXAMPLE.replace('"15 ms"', '"35 ms"'));
+    const lesson = lessonOf(EXAMPLE.replace('"15 ms"', '"40 ms"'));
     await openClass({ fragment: fragmentOf({ lesson, step: 1 }) });
-    expect(said()).toMatch(/sees ₹400.*This run came out otherwise\. Asha’s payment: Pending · Ravi sees: ₹400/);
+    expect(said()).toMatch(
+      /sees ₹400.*This run came out otherwise\. Asha’s payment: Pending · Ravi sees: ₹400/,
+    );
   });
 });
 
 it('a teacher makes a lesson of her run, and a pupil opens it in another language', async () => {
   const { house, app, settle } = await openClass();
-  const interventions = [{ kind: 'cut' as const, at: ms(1600), fibres: ISLAND }, pay(ms(9000), 'asha', 400)];
-  act(() => app.actions.openFile(JSON.stringify({ ...runOf({ mode: 'cp', interventions }), playhead: ms(11_000) })));
+  const interventions = [
+    { kind: 'cut' as const, at: ms(1600), fibres: ISLAND },
+    pay(ms(9000), 'asha', 400),
+  ];
+  act(() =>
+    app.actions.openFile(
+      JSON.stringify({ ...runOf({ mode: 'cp', interventions }), playhead: ms(11_000) }),
+    ),
+  );
   await settle();
   act(() => app.actions.openPanel('maker'));
-  const write = (field: HTMLElement, value: string) => fireEvent.change(field, { target: { value } });
+  const write = (field: HTMLElement, value: string) =>
+    fireEvent.change(field, { target: { value } });
   const hers = within(await screen.findByRole('region', { name: '2. Asha: pay ₹400' }, SOON));
   write(screen.getByLabelText('Title'), '<b>South</b> {x}');
   write(hers.getByLabelText('What you say here'), 'She has the money.');

@@ -12,7 +12,6 @@ export const READINGS = {
   taken: { of: 'client', unit: 'held' },
   waitedMs: { of: 'client', unit: 'ms' },
   shows: { of: 'host', unit: 'held' },
-  runs: { of: 'host', unit: 'truth' },
   missed: { of: 'host', unit: 'count' },
   answered: { of: 'site', unit: 'percent' },
   sold: { of: 'site', unit: 'count' },

@@ -152,7 +152,6 @@ const READ: Readonly<Record<ReadingKind, Read>> = {
     return last?.outcome ? millis(last.finishedAt - last.invokedAt) : null;
   },
   shows: (seen, host) => onSign(seen, host)?.data ?? null,
-  runs: (seen, host) => copiesOf(seen).some((copy) => copy.host === host),
   missed,
   answered,
   sold: (seen, site) => soldIn(askedAt(seen, site)),

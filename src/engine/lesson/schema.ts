@@ -37,8 +37,9 @@ const deed = v.pipe(
   v.transform((fields): unknown => ({ ...fields, at: 1 })),
   intervention,
   v.transform((act: Intervention) => {
- const { at: _, ...rest } = act;
- return rest; }),
+    const { at: _, ...rest } = act;
+    return rest;
+  }),
 );
 
 const run = {

@@ -78,7 +78,15 @@ export interface Made {
 
 export const GOALS = 3;
 const OPTIONS = 3;
-const OF_RUN = ['contradictions', 'lost', 'stale', 'agree', 'largestSide', 'deciding', 'write.p50Ms'];
+const OF_RUN = [
+  'contradictions',
+  'lost',
+  'stale',
+  'agree',
+  'largestSide',
+  'deciding',
+  'write.p50Ms',
+];
 /** A phone's deadline has passed by then. */
 const SHORTEST_END: Micros = 1_200_000;
 /** Time in which nobody acted is played for so long, and the rest of it skipped. */

@@ -17,7 +17,6 @@ const readings = {
   ],
   waitedMs: [(p: Named) => `${p.name} waited`, 'From the tap to the answer, for the last payment.'],
   shows: [(p: Named) => `${p.name} shows`, 'What its sign shows now.'],
-  runs: [(p: Named) => `${p.name} is running`, 'Whether this machine is up.'],
   missed: [
     (p: Named) => `Updates that ${p.name} lacks`,
     'Changes that were asked for after the one its sign shows.',

@@ -12,7 +12,6 @@ export const hiLatn: LearnMessages = {
     ],
     waitedMs: [(p) => `${p.name} ka wait`, 'Aakhri payment mein tap se jawab tak ka time.'],
     shows: [(p) => `${p.name} ke board par`, 'Uske board par abhi kya hai.'],
-    runs: [(p) => `${p.name} chalu`, 'Yeh machine chalu hai ya nahi.'],
     missed: [
       (p) => `${p.name} se chhoote updates`,
       'Board par jo hai, uske baad bheje gaye updates.',

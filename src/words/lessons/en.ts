@@ -94,7 +94,7 @@ export const en = {
     aim: 'Neither yes nor no',
     tap: 'Asha pays ₹200 in the south. 15 ms after her tap the cables break.',
     notTaken: 'Her phone says Pending. Ravi, in the north, sees ₹600: nothing was taken.',
-    later: 'The same tap, but the cables break 20 ms later. Her phone will say Pending again.',
+    later: 'The same tap, but the cables break 25 ms later. Her phone will say Pending again.',
     whatDoesRaviSee: 'What will Ravi see?',
     rs600: '₹600, as before',
     rs400: '₹400',
@@ -183,7 +183,7 @@ export const en = {
     believes:
       'It still hears its leader, so it believes all is well, and sends her payment into nothing.',
     noYes: 'A yes has to come back from the others. They never got the question.',
-    stopThem: 'Your turn: stop machines, but not Asha’s own, until she cannot pay.',
+    stopThem: 'Your turn: stop machines until the rest cannot decide. Then let Asha pay.',
     twoNoHarm: 'Two do no harm. Stop three, then let her pay.',
     serveBoth: 'Three machines are down. Change the rule so that both are served.',
     otherRule: 'One rule asks nobody before it answers.',

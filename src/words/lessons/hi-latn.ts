@@ -104,7 +104,7 @@ export const hiLatn: LessonMessages = {
     aim: 'Na haan, na naa',
     tap: 'South mein Asha ka ₹200 ka payment. Tap ke 15 ms baad cables kat jaati hain.',
     notTaken: 'Asha ke phone par Pending hai. North mein Ravi ko ₹600 dikhe: paise nahi kate.',
-    later: 'Wahi tap, par cables 20 ms aur baad mein katengi. Phone par phir Pending aayega.',
+    later: 'Wahi tap, par cables 25 ms aur baad mein katengi. Phone par phir Pending aayega.',
     whatDoesRaviSee: 'Ravi ko kya dikhega?',
     rs600: '₹600, pehle ki tarah',
     rs400: '₹400',
@@ -200,8 +200,7 @@ export const hiLatn: LessonMessages = {
     believes:
       'Usko leader ab bhi sunai deta hai, toh sab theek lagta hai. Payment bhej deta hai, jo kahin nahi pahunchta.',
     noYes: 'Haan baaki copies se aani thi. Un tak sawaal pahuncha hi nahi.',
-    stopThem:
-      'Aapki baari: Asha ki machine chhodkar baaki machines band kijiye, jab tak payment ruk na jaye.',
+    stopThem: 'Aapki baari: itni machines band kijiye ki baaki faisla na kar sakein. Phir Asha ka payment.',
     twoNoHarm: 'Do se kuch nahi bigadta. Teen band kijiye, phir Asha ka payment.',
     serveBoth: 'Teen machines band hain. Rule badaliye, taaki dono ka payment ho.',
     otherRule: 'Ek rule jawab se pehle kisi se nahi poochta.',

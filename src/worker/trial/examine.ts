@@ -2,7 +2,7 @@
 import { Reader, markStep, scenesOf, trySpace, walk, withSeed } from '../../engine/index.ts';
 import type { Cell, Lesson, Marked, Readings, Sitting } from '../../engine/index.ts';
 
-/** Runs with other delays that a bet is held against. */
+/** A bet is held against the first so many seeds from 1 on, leaving out its own. */
 const SEEDS = 20;
 
 export type ToExaminer =
@@ -48,7 +48,7 @@ function* answersTo(question: ToExaminer, reader: Reader): Generator<FromExamine
     return;
   }
   for (let runs = 1, same = 0; runs <= SEEDS; runs++) {
-    const other = withSeed(lesson, (lesson.run.seed % 0x7fffffff) + runs);
+    const other = withSeed(lesson, runs < lesson.run.seed ? runs : runs + 1);
     const { right } = markStep(step, scenesOf(other)[question.step]!);
     if (right.length === 1 && right[0] === question.right) same += 1;
     yield { kind: 'seeds', same, runs };

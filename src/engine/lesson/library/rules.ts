@@ -140,7 +140,7 @@ export const pending: Lesson = {
       say: 'later',
       again: true,
       gate: 'hand',
-      acts: cutAfter(35),
+      acts: cutAfter(40),
       plays: ms(1500),
       holds: [PENDING],
       bet: {

@@ -53,7 +53,7 @@ export const down: Lesson = {
       say: 'stopThem',
       again: true,
       exercise: {
-        goal: [['largestSide', '<=', 2], ['nariman-point.runs', 'is', true], unanswered('asha')],
+        goal: [['largestSide', '<=', 2], unanswered('asha')],
         may: ['crash', 'restart', 'asha', 'ravi'],
         hint: 'twoNoHarm',
         offers: ['worli', 'bkc', 'vashi'].map((host) => ({ kind: 'crash', host })),

@@ -1,6 +1,7 @@
 /** A lesson on the page: what stands in the places of the caption, the map's corner and the bar. */
 import { useEffect } from 'react';
 import { useShallow } from 'zustand/shallow';
+import type { Scenario } from '../../../engine/index.ts';
 import { readingsIn } from '../../../store/lesson/form.ts';
 import { stepOf } from '../../../store/lesson/progress.ts';
 import type { Progress, Unplayable } from '../../../store/lesson/progress.ts';
@@ -69,6 +70,15 @@ function belowOf({ step, progress: { phase } }: StepProps) {
   return step.exercise.answers ? 'desk' : 'task';
 }
 
+/** idle: customers act, and the two phones on screen have no part in it. */
+function phonesOf({ step, progress }: StepProps, { clients }: Scenario) {
+  const { exercise } = step;
+  if (exercise && (exercise.may?.some((free) => clients.some(({ id }) => id === free)) ?? true))
+    return 'free';
+  const isUsed = progress.scenes[progress.step]!.run.interventions.some(({ kind }) => kind === 'invoke');
+  return isUsed || !clients.some(({ workload }) => workload) ? 'watched' : 'idle';
+}
+
 function Step(props: StepProps) {
   const { tongue, progress, lesson, step } = props;
   const { says } = tongue;
@@ -78,15 +88,14 @@ function Step(props: StepProps) {
   const caption = stepText(tongue, { lesson, step, scenario }, marked?.readings ?? null);
   const isSaid = progress.scenes[progress.step]?.part === 'say';
   const isUntrue = progress.phase === 'over' && marked?.holds === false;
-  const may = step.exercise?.may;
   return (
     <div
       className="lesson"
       data-below={below}
       data-large={step.large}
       data-said={isSaid}
-      data-rule={may?.includes('rule') ?? true}
-      data-phones={may?.some((free) => scenario.clients.some(({ id }) => id === free)) ?? true}
+      data-rule={step.exercise?.may?.includes('rule') ?? true}
+      data-phones={phonesOf(props, scenario)}
     >
       <div className="lesson-said" aria-live="polite" aria-atomic="true">
         {below === 'result' ? (

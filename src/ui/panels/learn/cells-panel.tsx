@@ -7,6 +7,7 @@ import { useActions } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { readingName, readingText, textOf, wantedText } from '../../told/lesson-text.ts';
 import { useLessonTongue, usePlayer, useProgress } from './kit.ts';
+import { LearnPanel } from './learn-panel.tsx';
 import { Tick } from './tick.tsx';
 
 export function CellsPanel() {
@@ -20,7 +21,8 @@ export function CellsPanel() {
     if (hasSpace) player.trySpace();
   }, [player, hasSpace]);
   const { lesson, cells } = progress;
-  if (!tongue || !lesson) return null;
+  if (!lesson || !hasSpace) return <LearnPanel />;
+  if (!tongue) return null;
   const { task: says } = tongue.says;
   const said = (key: string | number | boolean): string =>
     textOf(tongue, lesson, String(key)) ?? String(key);

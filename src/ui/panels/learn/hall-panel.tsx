@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { Lesson } from '../../../engine/index.ts';
 import { TALKS, stopsOf } from '../../../store/lesson/talks.ts';
-import { useShell } from '../../base/context.ts';
+import { useScreen, useShell } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { titleOf } from '../../told/lesson-text.ts';
 import { enterRoom } from '../room/room.ts';
@@ -15,6 +15,7 @@ const wholeOf = (lesson: Lesson) => lesson.steps.map((_, step) => ({ lesson, ste
 export function HallPanel() {
   const tongue = useLessonTongue();
   const shell = useShell();
+  const isOnWall = useScreen(({ room }) => room);
   const player = usePlayer();
   const { lesson, talk: running } = useProgress();
   // 0: the lesson that is open.
@@ -55,7 +56,7 @@ export function HallPanel() {
         ))}
       </div>
       <p className="second">{says.before}</p>
-      {talk > 0 && !shell.screen.getState().room && <Sheet tongue={tongue} talk={talk} />}
+      {talk > 0 && !isOnWall && <Sheet tongue={tongue} talk={talk} />}
       {printed && <Handout {...{ tongue, talk, stops, asked: printed }} />}
     </Panel>
   );

@@ -6,6 +6,7 @@ import { Panel } from '../../base/panel/panel.tsx';
 import { stepText, titleOf } from '../../told/lesson-text.ts';
 import { DeedRow } from '../more/menu-rows.tsx';
 import { useLessonTongue, usePlayer, useProgress } from './kit.ts';
+import { LearnPanel } from './learn-panel.tsx';
 import { LessonLink } from './lesson-link.tsx';
 
 export function PartsPanel() {
@@ -14,7 +15,9 @@ export function PartsPanel() {
   const actions = useActions();
   const scenario = useApp((state) => state.scenario);
   const { lesson, scenes, step: here, talk, marks, solution } = useProgress();
-  if (!tongue || !lesson) return null;
+  // The browser's Forward may open it after its lesson was left.
+  if (!lesson) return <LearnPanel />;
+  if (!tongue) return null;
   const { lesson: says, menu } = tongue.says;
   const title = titleOf(tongue, lesson);
   const link = <LessonLink title={title} fragment={fragmentOf({ lesson, step: here }, solution)} />;

@@ -1,0 +1,156 @@
+/** Lessons in a real browser: by keyboard, by roles alone, at each size, made and shared, and on paper. */
+import type { Page } from '@playwright/test';
+import { LESSONS } from '../../src/engine/index.ts';
+import { fragmentOf } from '../../src/store/lesson/links.ts';
+import { loadLearn } from '../../src/words/load-learn.ts';
+import { findings, withAxe } from './steps/axe.ts';
+import { speak } from './steps/languages.ts';
+import { misfits } from './steps/misfits.ts';
+import { openPanel } from './steps/open-panel.ts';
+import { expect, test } from './steps/test.ts';
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();
+const text = (page: Page, said: string | RegExp) => page.getByText(said).first();
+
+async function tabTo(page: Page, name: string): Promise<void> {
+  const wanted = button(page, name);
+  await expect(wanted).toBeVisible();
+  for (let presses = 0; presses < 40; presses++) {
+    if (await wanted.evaluate((one) => one === document.activeElement)) return;
+    await page.keyboard.press('Tab');
+  }
+  throw new Error(`Tab does not lead to ${name}`);
+}
+
+test('the first lesson by keyboard alone', async ({ page }) => {
+  const enter = async (name: string): Promise<void> => {
+    await expect(button(page, name)).toBeVisible();
+    await page.keyboard.press('Enter');
+  };
+  await page.goto('/?learn');
+  await tabTo(page, 'Start here');
+  await page.keyboard.press('Enter');
+  await enter('Asha: pay ₹100');
+  await expect(text(page, /Her payment went to the leader/)).toBeVisible();
+  await enter('Next');
+  await expect(text(page, /Andheri is alone/)).toBeVisible();
+  await enter('Next');
+  await expect(page.getByRole('group', { name: 'Whose payment goes through?' })).toBeFocused();
+  await page.keyboard.press('3');
+  await enter('Show the result');
+  await expect(text(page, 'The run says: Only Asha’s')).toBeVisible();
+  await expect(text(page, 'The same in 20 of 20 runs with other delays.')).toBeVisible();
+  await enter('Next');
+  for (const side of ['South Mumbai', 'Navi Mumbai']) {
+    await tabTo(page, `Cut off: ${side}`);
+    await page.keyboard.press('Enter');
+  }
+  await expect(text(page, 'Solved.')).toBeVisible();
+  await enter('Next');
+  await expect(text(page, /Right-or-nothing refuses/)).toBeVisible();
+});
+
+test('Pending by roles and names alone, with nothing for axe to find @prove @touch', async ({ page }) => {
+  const found: string[] = [];
+  const look = async (): Promise<void> => void found.push(...(await findings(page)));
+  await page.goto('/?learn');
+  await withAxe(page);
+  await text(page, 'All lessons').click();
+  await look();
+  await button(page, '5. Pending').click();
+  await button(page, 'Asha: pay ₹200').click();
+  await expect(page.getByRole('region', { name: /^Asha/ }).getByRole('status')).toContainText('Pending');
+  await expect(page.getByRole('main')).toContainText('nothing was taken');
+  await look();
+  await button(page, 'Next').click();
+  await page.getByRole('group', { name: 'What will Ravi see?' }).getByRole('button', { name: '₹600' }).click();
+  await look();
+  await button(page, 'Asha: pay ₹200').click();
+  await expect(page.getByRole('main')).toContainText('Pending is not a polite No');
+  await look();
+  await button(page, 'Next').click();
+  await expect(page.getByRole('listitem').first()).toContainText('Not met');
+  await look();
+  await button(page, 'Hint').click();
+  await expect(page.getByRole('main')).toContainText('Cut once her payment has reached BKC');
+  await button(page, 'Skip').click();
+  await expect(page.getByRole('main')).toContainText('do not pay again');
+  for (const panel of ['parts', 'card', 'interview', 'hall'] as const) {
+    await openPanel(page, panel);
+    await look();
+  }
+  expect(found).toEqual([]);
+});
+
+test('a lesson made on the page is opened on a phone, in Hindi @prove', async ({ page, browser }) => {
+  await page.goto('/?learn');
+  await button(page, 'Close').click();
+  await button(page, 'More').waitFor();
+  await page.keyboard.press('1');
+  await expect(page.getByText('must refuse').first()).toBeVisible();
+  await page.getByRole('region', { name: /^Ravi/ }).getByRole('button', { name: /pay.*₹300/i }).click();
+  await expect(page.getByRole('region', { name: /^Ravi/ }).getByRole('status')).toContainText('Paid');
+  await button(page, 'Share').click();
+  await button(page, 'Ask something with it').click();
+  await page.getByLabel('Ask before this').last().check();
+  await page.getByLabel('Set a task').check();
+  await expect(text(page, 'Paid: right in this run')).toBeVisible();
+  await expect(page.locator('[aria-busy=false]')).toBeVisible();
+  const address = await page.getByRole('textbox', { name: /link/i }).inputValue();
+  await withAxe(page);
+  expect(await findings(page)).toEqual([]);
+
+  const context = await browser.newContext({ viewport: { width: 360, height: 640 }, locale: 'hi-IN' });
+  const phone = await context.newPage();
+  await phone.goto(address);
+  await button(phone, 'काटिए: साउथ मुंबई').click();
+  await button(phone, 'आगे').click();
+  await phone.getByRole('group', { name: 'रवि का पेमेंट?' }).getByRole('button', { name: 'पेमेंट हुआ' }).click();
+  await button(phone, 'रवि: ₹300 का पेमेंट').click();
+  await expect(text(phone, 'आपने सही कहा')).toBeVisible();
+  await context.close();
+});
+
+test('the handout is one sheet, and the teacher’s copy a page more @prove', async ({ page }) => {
+  await page.goto('/?learn');
+  await page.evaluate(() => {
+    window.print = () => document.body.setAttribute('data-printed', '');
+  });
+  await button(page, 'For my class').click();
+  await page.getByLabel('45 min').check();
+  for (const [name, pages] of [['Print the handout', 2], ['Print the teacher’s copy', 3]] as const) {
+    await button(page, name).click();
+    await page.locator('body[data-printed]').evaluate((body) => body.removeAttribute('data-printed'));
+    const pdf = await page.pdf({ preferCSSPageSize: true });
+    expect(pdf.toString('latin1').match(/\/Type\s*\/Page\b/g)).toHaveLength(pages);
+  }
+  await expect(page.locator('.handout li', { hasText: 'What will Ravi see?' })).toContainText(/₹400 seed 7 · hash \w{8}/);
+});
+
+for (const language of ['en', 'hi-Latn', 'hi'] as const) {
+  test(`each bet and task fits a cheap phone and a projector, in ${language} @prove`, async ({ page }) => {
+    test.slow();
+    const found: string[] = [];
+    await speak(page, language);
+    await page.goto('/?learn');
+    await page.getByRole('dialog').waitFor();
+    for (const lesson of LESSONS) {
+      for (const [step, { bet, exercise, say }] of lesson.steps.entries()) {
+        if (!bet && !exercise) continue;
+        await page.evaluate((hash) => void (location.hash = hash), fragmentOf({ lesson, step }));
+        const words: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
+        await expect(page.locator('.lesson-caption')).toHaveText(words[lesson.id]![say!]!);
+        await page.locator('.lesson-below').waitFor();
+        for (const [width, height] of [[360, 640], [1280, 720]] as const) {
+          await page.setViewportSize({ width, height });
+          const hidden = await page.evaluate(() =>
+            [...document.querySelectorAll('.stage, .side')].map((one) => one.scrollHeight - one.clientHeight),
+          );
+          const wrong = [...(await misfits(page)), ...(Math.max(...hidden) > 1 ? ['scrolls'] : [])];
+          found.push(...wrong.map((one) => `${lesson.id} ${say} at ${width}: ${one}`));
+        }
+      }
+    }
+    expect(found).toEqual([]);
+  });
+}
