@@ -50,7 +50,9 @@ test('the first lesson by keyboard alone', async ({ page }) => {
   await expect(text(page, /Right-or-nothing refuses/)).toBeVisible();
 });
 
-test('Pending by roles and names alone, with nothing for axe to find @prove @touch', async ({ page }) => {
+test('Pending by roles and names alone, with nothing for axe to find @prove @touch', async ({
+  page,
+}) => {
   const found: string[] = [];
   const look = async (): Promise<void> => void found.push(...(await findings(page)));
   await page.goto('/?learn');
@@ -59,11 +61,16 @@ test('Pending by roles and names alone, with nothing for axe to find @prove @tou
   await look();
   await button(page, '5. Pending').click();
   await button(page, 'Asha: pay ₹200').click();
-  await expect(page.getByRole('region', { name: /^Asha/ }).getByRole('status')).toContainText('Pending');
+  await expect(page.getByRole('region', { name: /^Asha/ }).getByRole('status')).toContainText(
+    'Pending',
+  );
   await expect(page.getByRole('main')).toContainText('nothing was taken');
   await look();
   await button(page, 'Next').click();
-  await page.getByRole('group', { name: 'What will Ravi see?' }).getByRole('button', { name: '₹600' }).click();
+  await page
+    .getByRole('group', { name: 'What will Ravi see?' })
+    .getByRole('button', { name: '₹600' })
+    .click();
   await look();
   await button(page, 'Asha: pay ₹200').click();
   await expect(page.getByRole('main')).toContainText('Pending is not a polite No');
@@ -82,14 +89,22 @@ test('Pending by roles and names alone, with nothing for axe to find @prove @tou
   expect(found).toEqual([]);
 });
 
-test('a lesson made on the page is opened on a phone, in Hindi @prove', async ({ page, browser }) => {
+test('a lesson made on the page is opened on a phone, in Hindi @prove', async ({
+  page,
+  browser,
+}) => {
   await page.goto('/?learn');
   await button(page, 'Close').click();
   await button(page, 'More').waitFor();
   await page.keyboard.press('1');
   await expect(page.getByText('must refuse').first()).toBeVisible();
-  await page.getByRole('region', { name: /^Ravi/ }).getByRole('button', { name: /pay.*₹300/i }).click();
-  await expect(page.getByRole('region', { name: /^Ravi/ }).getByRole('status')).toContainText('Paid');
+  await page
+    .getByRole('region', { name: /^Ravi/ })
+    .getByRole('button', { name: /pay.*₹300/i })
+    .click();
+  await expect(page.getByRole('region', { name: /^Ravi/ }).getByRole('status')).toContainText(
+    'Paid',
+  );
   await button(page, 'Share').click();
   await button(page, 'Ask something with it').click();
   await page.getByLabel('Ask before this').last().check();
@@ -100,12 +115,18 @@ test('a lesson made on the page is opened on a phone, in Hindi @prove', async ({
   await withAxe(page);
   expect(await findings(page)).toEqual([]);
 
-  const context = await browser.newContext({ viewport: { width: 360, height: 640 }, locale: 'hi-IN' });
+  const context = await browser.newContext({
+    viewport: { width: 360, height: 640 },
+    locale: 'hi-IN',
+  });
   const phone = await context.newPage();
   await phone.goto(address);
   await button(phone, 'काटिए: साउथ मुंबई').click();
   await button(phone, 'आगे').click();
-  await phone.getByRole('group', { name: 'रवि का पेमेंट?' }).getByRole('button', { name: 'पेमेंट हुआ' }).click();
+  await phone
+    .getByRole('group', { name: 'रवि का पेमेंट?' })
+    .getByRole('button', { name: 'पेमेंट हुआ' })
+    .click();
   await button(phone, 'रवि: ₹300 का पेमेंट').click();
   await expect(text(phone, 'आपने सही कहा')).toBeVisible();
   await context.close();
@@ -118,20 +139,29 @@ test('the handout is one sheet, and the teacher’s copy a page more @prove', as
   });
   await button(page, 'For my class').click();
   await page.getByLabel('45 min').check();
-  for (const [name, pages] of [['Print the handout', 2], ['Print the teacher’s copy', 3]] as const) {
+  for (const [name, pages] of [
+    ['Print the handout', 2],
+    ['Print the teacher’s copy', 3],
+  ] as const) {
     await button(page, name).click();
-    await page.locator('body[data-printed]').evaluate((body) => body.removeAttribute('data-printed'));
+    await page
+      .locator('body[data-printed]')
+      .evaluate((body) => body.removeAttribute('data-printed'));
     const pdf = await page.pdf({ preferCSSPageSize: true });
     expect(pdf.toString('latin1').match(/\/Type\s*\/Page\b/g)).toHaveLength(pages);
   }
-  await expect(page.locator('.handout li', { hasText: 'What will Ravi see?' })).toContainText(/₹400 seed 7 · hash \w{8}/);
+  await expect(page.locator('.handout li', { hasText: 'What will Ravi see?' })).toContainText(
+    /₹400 seed 7 · hash \w{8}/,
+  );
 });
 
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
-  test(`each bet and task fits a cheap phone and a projector, in ${language} @prove`, async ({ page }) => {
+  test(`each bet and task fits a cheap phone and a projector, in ${language} @prove`, async ({
+    page,
+  }) => {
     test.slow();
     const found: string[] = [];
-    await speak(page, language);
+    await speak(page, language, true);
     await page.goto('/?learn');
     await page.getByRole('dialog').waitFor();
     for (const lesson of LESSONS) {
@@ -141,10 +171,18 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
         const words: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
         await expect(page.locator('.lesson-caption')).toHaveText(words[lesson.id]![say!]!);
         await page.locator('.lesson-below').waitFor();
-        for (const [width, height] of [[360, 640], [1280, 720]] as const) {
+        for (const [width, height] of [
+          [360, 640],
+          [1280, 720],
+        ] as const) {
           await page.setViewportSize({ width, height });
+          // The map is laid out once its new size is known, and drawn a frame later.
+          for (let frames = 0; frames < 4; frames++)
+            await page.evaluate(() => new Promise(requestAnimationFrame));
           const hidden = await page.evaluate(() =>
-            [...document.querySelectorAll('.stage, .side')].map((one) => one.scrollHeight - one.clientHeight),
+            [...document.querySelectorAll('.stage, .side')].map(
+              (one) => one.scrollHeight - one.clientHeight,
+            ),
           );
           const wrong = [...(await misfits(page)), ...(Math.max(...hidden) > 1 ? ['scrolls'] : [])];
           found.push(...wrong.map((one) => `${lesson.id} ${say} at ${width}: ${one}`));

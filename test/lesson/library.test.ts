@@ -44,7 +44,12 @@ const HOPELESS = ['quorum andRight', 'beat choose'];
 
 describe.each(LESSONS)('$id', (lesson) => {
   test('says what is so, has one right option in each bet, and begins no exercise solved', () => {
-    const seeds = [lesson.run.seed, ...Array.from({ length: seedsOf(lesson) }, (_, i) => (i + 1 < lesson.run.seed ? i + 1 : i + 2))];
+    const seeds = [
+      lesson.run.seed,
+      ...Array.from({ length: seedsOf(lesson) }, (_, i) =>
+        i + 1 < lesson.run.seed ? i + 1 : i + 2,
+      ),
+    ];
     for (const seed of seeds) {
       const steps = [...walk(withSeed(lesson, seed))].map((marked, i) => ({
         ...lesson.steps[i]!,

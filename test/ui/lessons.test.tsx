@@ -33,7 +33,11 @@ async function openClass(
 ) {
   const { seeds, ...rest } = options;
   const { open, work } = examinerHere(seeds);
-  const house = await openHouse({ ...rest, free: options.fragment === undefined, prepare: ({ app }) => void playerOf(app, open) });
+  const house = await openHouse({
+    ...rest,
+    free: options.fragment === undefined,
+    prepare: ({ app }) => void playerOf(app, open),
+  });
   const { app } = house.theatre;
   const player = playerOf(app);
   const now = () => player.store.getState();

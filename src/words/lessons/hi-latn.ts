@@ -200,7 +200,8 @@ export const hiLatn: LessonMessages = {
     believes:
       'Usko leader ab bhi sunai deta hai, toh sab theek lagta hai. Payment bhej deta hai, jo kahin nahi pahunchta.',
     noYes: 'Haan baaki copies se aani thi. Un tak sawaal pahuncha hi nahi.',
-    stopThem: 'Aapki baari: itni machines band kijiye ki baaki faisla na kar sakein. Phir Asha ka payment.',
+    stopThem:
+      'Aapki baari: itni machines band kijiye ki baaki faisla na kar sakein. Phir Asha ka payment.',
     twoNoHarm: 'Do se kuch nahi bigadta. Teen band kijiye, phir Asha ka payment.',
     serveBoth: 'Teen machines band hain. Rule badaliye, taaki dono ka payment ho.',
     otherRule: 'Ek rule jawab se pehle kisi se nahi poochta.',

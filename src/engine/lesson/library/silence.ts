@@ -79,8 +79,8 @@ export const down: Lesson = {
 };
 
 const CITIES = [
-  { id: 'mumbai', lon: 72.8777, lat: 19.076 },
-  { id: 'delhi', lon: 77.209, lat: 28.6139 },
+  { id: 'mumbai', lon: 72.8777, lat: 19.076, region: 'mumbai' },
+  { id: 'delhi', lon: 77.209, lat: 28.6139, region: 'delhi' },
 ];
 const CABLE = ['mumbai-delhi'];
 

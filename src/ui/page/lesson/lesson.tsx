@@ -75,7 +75,9 @@ function phonesOf({ step, progress }: StepProps, { clients }: Scenario) {
   const { exercise } = step;
   if (exercise && (exercise.may?.some((free) => clients.some(({ id }) => id === free)) ?? true))
     return 'free';
-  const isUsed = progress.scenes[progress.step]!.run.interventions.some(({ kind }) => kind === 'invoke');
+  const isUsed = progress.scenes[progress.step]!.run.interventions.some(
+    ({ kind }) => kind === 'invoke',
+  );
   return isUsed || !clients.some(({ workload }) => workload) ? 'watched' : 'idle';
 }
 
