@@ -3,6 +3,7 @@ import type { Page } from '@playwright/test';
 import { LESSONS } from '../../src/engine/index.ts';
 import { fragmentOf } from '../../src/store/lesson/links.ts';
 import { loadLearn } from '../../src/words/load-learn.ts';
+import solutions from '../lesson/solutions.json' with { type: 'json' };
 import { findings, withAxe } from './steps/axe.ts';
 import { speak } from './steps/languages.ts';
 import { misfits } from './steps/misfits.ts';
@@ -22,7 +23,13 @@ async function tabTo(page: Page, name: string): Promise<void> {
   throw new Error(`Tab does not lead to ${name}`);
 }
 
-test('the first lesson by keyboard alone', async ({ page }) => {
+test('the link of a solution is judged again by the page’s worker', async ({ page }) => {
+  await page.goto(`/#${solutions['pending twice']}`);
+  await expect(text(page, 'Solved.')).toBeVisible();
+  await expect(page.getByRole('listitem').first()).toContainText('Taken for Asha: ₹400');
+});
+
+test('the first lesson by keyboard alone @prove', async ({ page }) => {
   const enter = async (name: string): Promise<void> => {
     await expect(button(page, name)).toBeVisible();
     await page.keyboard.press('Enter');

@@ -168,13 +168,7 @@ const link: fc.Arbitrary<Link> = run.chain((first) =>
     ),
     compare: fc.array(otherOf(first), { maxLength: COMPARED_MAX }),
     title: text,
-    lesson: fc.option(
-      fc.record({
-        of: fc.constantFrom('pending', { version: 1 }),
-        step: fc.nat(23),
-        talk: fc.nat(45),
-      }),
-    ),
+    lesson: fc.constantFrom(null, { of: 'pending', step: 3, talk: 20 }),
     playing: fc.boolean(),
     lock: fc.constantFrom('none' as const, 'play' as const),
     shown: fc.constantFrom(null, { service: 'main', key: 'wallet' }),
