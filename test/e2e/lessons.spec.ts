@@ -163,15 +163,14 @@ test('the handout is one sheet, and the teacher’s copy a page more @prove', as
 });
 
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
-  test(`each bet and task fits a cheap phone and a projector, in ${language} @prove`, async ({
-    page,
-  }) => {
-    test.slow();
-    const found: string[] = [];
-    await speak(page, language, true);
-    await page.goto('/?learn');
-    await page.getByRole('dialog').waitFor();
-    for (const lesson of LESSONS) {
+  for (const lesson of LESSONS) {
+    test(`each bet and task of ${lesson.id} fits a cheap phone and a projector, in ${language} @prove`, async ({
+      page,
+    }) => {
+      const found: string[] = [];
+      await speak(page, language, true);
+      await page.goto('/?learn');
+      await page.getByRole('dialog').waitFor();
       for (const [step, { bet, exercise, say }] of lesson.steps.entries()) {
         if (!bet && !exercise) continue;
         await page.evaluate((hash) => void (location.hash = hash), fragmentOf({ lesson, step }));
@@ -195,7 +194,7 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
           found.push(...wrong.map((one) => `${lesson.id} ${say} at ${width}: ${one}`));
         }
       }
-    }
-    expect(found).toEqual([]);
-  });
+      expect(found).toEqual([]);
+    });
+  }
 }

@@ -104,6 +104,8 @@ const twoCities: Scenario = {
     access: CITY_ACCESS,
     deadline: ms(1000),
     key: 'wallet',
+    // West of the city: on a small map its sign would stand on him.
+    ...(id === 'ravi' && { lon: 74.5, lat: 28.3 }),
   })),
   cuts: [],
   timeline: [],
