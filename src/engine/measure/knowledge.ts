@@ -40,6 +40,8 @@ export class Knowledge {
   private least = new Map<string, number>();
   /** How often a copy came to know what another had known before it. */
   private compared = new Map<string, number>();
+  /** By slot, how far a log had been applied when it was last looked at. */
+  private readonly applied: number[] = [];
   /** The first of all. */
   unlike: Unlike | null = null;
 
@@ -74,6 +76,10 @@ export class Knowledge {
 
   stepped(now: Micros, slot: Slot, { protocol, state }: ReplicaView): void {
     if (!state) return;
+    // Most steps of a log are heartbeats, and change no key.
+    const applied = protocol.agreesBy === 'log' ? protocol.facts(state).lastApplied : 0;
+    if (applied > 0 && applied === this.applied[slot]) return;
+    this.applied[slot] = applied;
     const { name: service, keys } = this.world.services[this.world.slots[slot]!.service]!;
     for (const key of protocol.changed?.(state) ?? keys) {
       if (!this.world.merges?.(service, key)) continue;
