@@ -22,7 +22,7 @@ export const FIVE_CITIES: {
     mumbai: { wide: spot('west', 0, 0), phone: spot('west', 0, -0.6) },
     delhi: { wide: spot('east', 0.4, -0.6), phone: spot('east', 0.4, 0.4) },
     hyderabad: { wide: spot('east', 1.4, -1.6), phone: spot('east', 1.6, -1.5) },
-    bengaluru: { wide: spot('west', -1, 0.6), phone: spot('west', -0.6, 0.4) },
+    bengaluru: { wide: spot('west', -1.6, 1.2), phone: spot('west', -0.6, 0.4) },
     chennai: { wide: spot('east', 0.4, -0.4), phone: spot('east', 0.6, -0.5) },
   },
   pins: { delhi: { dx: -2.2, dy: -0.6 }, bengaluru: { dx: 0.6, dy: 2.2 } },

@@ -25,6 +25,9 @@ export const waysIn = (scenario: Scenario) =>
     .filter(({ own }) => own === 'bill')
     .map((sight) => ({ ...sight, way: wayOf(sight) }));
 
+export const walletIn = (scenario: Scenario): LookedAt | undefined =>
+  waysIn(scenario).find(({ way }) => way === 'wallet');
+
 export function walletRuleOf(looked: LookedAt): WalletRule {
   const { join, limit } = groupIn(looked, 'ledger')?.[1] ?? {};
   if (ruleOf(looked.settings.mode).agreesBy === 'log') return 'majority';

@@ -6,7 +6,12 @@ import type { LookedAt } from '../../store/run/looked.ts';
 import { FLOWS, changesTo, setupOf } from '../../store/run/payment-settings.ts';
 import type { Setup } from '../../store/run/payment-settings.ts';
 import { switched, tuned } from '../../store/run/tuning.ts';
-import { WALLET_RULES, changesToRule, walletRuleOf, waysIn } from '../../store/run/wallet-rules.ts';
+import {
+  WALLET_RULES,
+  changesToRule,
+  walletIn,
+  walletRuleOf,
+} from '../../store/run/wallet-rules.ts';
 
 /** Three maps stand beside each other. */
 const WIDE = '(min-width: 56.25em) and (min-height: 37.5em)';
@@ -43,7 +48,7 @@ export function compareRules(app: App): void {
   const { store, actions } = app;
   const state = store.getState();
   if (lookedAt(state.scenario).own === 'payments') return compareSwitches(app);
-  const wallet = waysIn(state.scenario).find(({ way }) => way === 'wallet');
+  const wallet = walletIn(state.scenario);
   if (wallet) return compareWallets(app, wallet);
   const { run, parked, scenario } = state;
   const others = MODES.filter((other) => other !== ruleNow(state));

@@ -20,9 +20,10 @@ export function verdictOf(
   { conflicts }: Bill,
   overwrites: boolean,
 ): { readonly kind: Track; readonly text: string } {
-  for (const kind of ['forgotten', 'below-zero', 'declined', 'waiting'] as const) {
-    const amount = rupeesIn(conflicts.filter((one) => one.kind === kind));
+  for (const kind of ['forgotten', 'below-zero', 'declined', 'waiting', 'untold'] as const) {
+    const amount = Math.abs(rupeesIn(conflicts.filter((one) => one.kind === kind)));
     if (amount === 0) continue;
+    if (kind === 'untold') return { kind: 'unknown', text: board.untold({ amount }) };
     if (kind !== 'waiting') return { kind: 'contradicts', text: board[kind]({ amount }) };
     return { kind: 'unknown', text: board[overwrites ? 'overwritten' : kind]({ amount }) };
   }
@@ -59,7 +60,8 @@ export function slipOf(
   if (outcome === 'declined')
     return why === 'returned' ? saying(phone.tooMuch, phone.needsLine) : saying(phone.notEnough);
   if (way === 'neft') return outcome === 'ok' ? saying(phone.withBatch, phone.accepted) : usual;
-  if (outcome === 'ok') return saying(fared?.offline ? phone.offline : phone.byBank);
+  if (outcome === 'ok')
+    return fared?.offline ? saying(phone.offline, phone.paidOffline) : saying(phone.byBank);
   return outcome === null ? saying(phone.asksBank) : usual;
 }
 

@@ -11,7 +11,7 @@ export const en = {
   ways: { ask: 'Pay by', wallet: 'Wallet', card: 'Card', neft: 'NEFT' },
   rules: {
     ask: 'The wallet’s rule',
-    cutOff: 'When the network is cut',
+    cutOff: 'If the line is cut',
     merge: 'Join payments',
     'later-wins': 'Newest clock wins',
     'shared-out': 'A share for each city',
@@ -37,7 +37,8 @@ export const en = {
     beyondLimit: 'over this city’s limit',
     asksBank: 'asking the bank',
     byBank: 'approved by the bank',
-    offline: 'approved offline',
+    paidOffline: 'Paid offline',
+    offline: 'the bank was silent',
     needsLine: 'Needs the line',
     tooMuch: 'too much without the bank',
     notEnough: 'not enough money',
@@ -58,6 +59,7 @@ export const en = {
     forgotten: (p: Amount) => `${rupees(p.amount)} paid, never taken.`,
     declined: (p: Amount) => `${rupees(p.amount)} declined afterwards.`,
     waiting: (p: Amount) => `${rupees(p.amount)} not booked yet.`,
+    untold: (p: Amount) => `${rupees(p.amount)} taken, payer not told.`,
     overwritten: (p: Amount) => `${rupees(p.amount)} may be forgotten.`,
     sum: (p: { told: number; covered: number }) =>
       `Told yes: ${rupees(p.told)}. Covered: ${rupees(p.covered)}.`,

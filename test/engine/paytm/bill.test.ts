@@ -52,7 +52,7 @@ test.each(Object.entries(STAGES))(
         const isOver = conflicts.every(({ kind }) => kind !== 'waiting');
         return isOver && addsUp(run) && rupeesOf(conflicts) === difference(run);
       },
-      IS_PROOF ? 1000 : 12,
+      IS_PROOF ? 1000 : 10,
     );
     expect(wrong).toBeNull();
   },

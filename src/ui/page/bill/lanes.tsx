@@ -2,21 +2,17 @@
 import type { Phone } from '../../../store/state/state.ts';
 import { personName } from '../../../words/names.ts';
 import { useBill, useBillWords, useOverwrites } from '../../base/bill.ts';
-import { useActions, useApp, useWords } from '../../base/context.ts';
+import { useActions, useWords } from '../../base/context.ts';
 import { Mark, ToolIcon, TrackIcon } from '../../base/icons/icons.tsx';
 import type { OwnPage } from '../../base/own-page.ts';
-import { walletRuleOf, waysIn } from '../../../store/run/wallet-rules.ts';
 import { verdictOf } from '../../told/bill-text.ts';
 import { Pay } from '../phones/phones.tsx';
 import { Badge, useShownPhones, useSlip } from './phones.tsx';
-import { RuleChoice } from './way-choice.tsx';
+import { RuleChoice, useWalletRule } from './way-choice.tsx';
 
 function Name() {
   const says = useBillWords();
-  const rule = useApp(({ scenario }) => {
-    const wallet = waysIn(scenario).find(({ way }) => way === 'wallet');
-    return wallet && walletRuleOf(wallet);
-  });
+  const rule = useWalletRule();
   return (
     <b className="lane-name">
       <span>{rule && says?.rules[rule]}</span>

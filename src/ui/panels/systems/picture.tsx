@@ -86,6 +86,10 @@ function boardsOf({ nodes }: MapLayout, hosts: readonly string[], now: Previewed
     const width = 22 + 17 * text.length;
     const hides = (x: number): boolean =>
       x + width > SIZE.width ||
+      hosts.some((other) => {
+        const there = nodes[other];
+        return there && Math.abs(there.y - at.y) < HIGH && x < there.x && there.x < x + width;
+      }) ||
       boards.some(
         (one) => Math.abs(one.at.y - at.y) < HIGH && x < one.x + one.width && one.x < x + width,
       );
