@@ -193,7 +193,10 @@ function withKinds(
   if (!keys) return { ...rest, initial };
   const groupOf = (name: string) => groupAmong(Object.keys(keys), name);
   const group = renamed && groupOf(renamed.from);
-  const stays = group === undefined || group === groupOf(renamed!.to);
+  const joins = renamed && groupOf(renamed.to);
+  const stays =
+    group === undefined ||
+    (joins !== undefined && JSON.stringify(keys[joins]) === JSON.stringify(keys[group]));
   const all = stays ? keys : { ...keys, [renamed!.to]: keys[group]! };
   const left = Object.entries(all).filter(([beginning]) =>
     Object.keys(initial).some((name) => name.startsWith(beginning)),

@@ -89,14 +89,17 @@ export function strategiesOfKey(
     ...(to === null ? [] : [to]),
   ];
   /** What is set of keys that begin so: of those that still do, and of the one that no longer does. */
-  const groupsNow = (group: string, all: readonly Setting[]): string[] => {
+  const groupsNow = (group: string, all: readonly Setting[], own: Setting): string[] => {
     const told = all.flatMap(({ path }) => {
       const [list, id, field, beginning] = path.split('.');
       return list === 'services' && id === service && field === 'keys' ? (beginning ?? []) : [];
     });
     const beginnings = [...Object.keys(keys), ...told];
-    const leaves =
-      to !== null && groupAmong(beginnings, from) === group && groupAmong(beginnings, to) !== group;
+    const joins = to === null ? undefined : groupAmong(beginnings, to);
+    // The group that it joins may have the same setting already.
+    const there = own.path.replace(`.keys.${group}.`, `.keys.${joins}.`);
+    const isSet = all.some(({ path, value }) => path === there && value === own.value);
+    const leaves = to !== null && groupAmong(beginnings, from) === group && !isSet;
     const stays = left.some((key) => key.startsWith(group));
     return [...(stays ? [group] : []), ...(leaves ? [to] : [])];
   };
@@ -104,7 +107,7 @@ export function strategiesOfKey(
     const { path, value } = setting;
     const [list, id, field, key = '', ...rest] = path.split('.');
     if (list === 'services' && id === service && (field === 'initial' || field === 'keys')) {
-      const now = field === 'keys' ? groupsNow(key, all) : key === from ? (to ?? []) : key;
+      const now = field === 'keys' ? groupsNow(key, all, setting) : key === from ? (to ?? []) : key;
       return [now].flat().map((each) => ({
         path: [list, id, field, each, ...rest].join('.'),
         value,
