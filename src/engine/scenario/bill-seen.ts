@@ -19,7 +19,8 @@ export interface BillSeen extends Bill {
   readonly phones: Readonly<Record<string, Fared>>;
 }
 
-const wasOffline = ({ id, reply }: OperationRecord): boolean =>
+/** Of a sale: the terminal's answer says that it approved it by itself. */
+export const wasOffline = ({ id, reply }: OperationRecord): boolean =>
   salesOf({ data: null, is: reply?.is ?? [] }).some(
     (sale) => sale.id === id && sale.stage === 'offline',
   );

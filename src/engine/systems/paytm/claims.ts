@@ -4,6 +4,7 @@ import { amountOf } from '../../model.ts';
 import { ms } from '../../scenario/common.ts';
 import type { Simulation } from '../../scenario/simulation.ts';
 import type { Claim } from '../system.ts';
+import { wasOffline } from '../../scenario/bill-seen.ts';
 import { booksIn } from '../../scenario/books.ts';
 import type { Way } from '../../scenario/books.ts';
 import { billOf, rupeesOf } from '../../scenario/bill.ts';
@@ -52,9 +53,7 @@ const unexplained: Measure = (run) => {
   return told - covered - rupeesOf(conflicts);
 };
 
-/** Sales in the north that a terminal approved when it had heard nothing for as long as it waits. */
-const offline = (run: Simulation): Operations =>
-  cutOff(run, 'card').filter((one) => isPaid(one) && one.finishedAt - one.invokedAt >= ms(2000));
+const offline = (run: Simulation): Operations => cutOff(run, 'card').filter(wasOffline);
 
 /** Of the north's orders during the cut: the share that is in the books. */
 const ordersPaid: Measure = (run) => {
