@@ -43,14 +43,16 @@ it('by keys alone: a payment is Pending, the phone knows less than the switch, a
   press('q');
   house.until((state) => followed(state)?.learned?.last != null);
   expect(phone()).toHaveTextContent(
-    /Pending · ₹300 to Divya Taken from you\. Not yet confirmed to Divya\. Next check in \d+\ss\./,
+    /Pending · ₹300 to Divya · don’t pay again Taken from you\. Not yet confirmed to Divya\. Next check in \d+\ss\./,
   );
   expect(way()).toHaveTextContent(/has taken ₹300.*no answer; again in.*has given nothing/);
   expect(board()).toHaveTextContent(/No rupee made or gone\.₹14,700 on accounts, ₹300 on its way/);
   house.until((state) => followed(state)!.way[1]!.attempts === 3);
   press('0');
+  house.until(({ slice }) => slice.groups.length === 1);
+  expect(caption()).toBe('All is repaired. The switch learns that when it asks next.');
   house.until((state) => followed(state)?.stage === 'paid');
-  expect(way()).toHaveTextContent(/knows since 4\d\.\d\ss: paid.*has given ₹300/);
+  expect(way()).toHaveTextContent(/heard at 4\d\.\d\ss: paid.*has given ₹300/);
   expect(phone()).toHaveTextContent('Pending');
   expect(caption()).toBe('The switch knows how it ended. The phone has yet to ask.');
   house.until((state) => followed(state)?.learned?.told === 'ok');

@@ -13,6 +13,8 @@ const HOP_SECONDS = 0.5;
 const AFTERMATH_FACTOR = 1 / 4;
 const AFTERMATH: Micros = 1_000_000;
 const LONGEST_WAIT_SECONDS = 2.5;
+const PATIENT: Micros = 2_000_000;
+const PATIENT_FACTOR = 2;
 const RAMP_MS = 300;
 /** Braking: this many screen seconds before a hop the factor begins to fall. */
 const BRAKE_SECONDS = 0.15;
@@ -39,6 +41,8 @@ export interface Tempo {
   readonly handFactor: number;
   /** Customers act by themselves: between two moments something happens all the time. */
   readonly busy: boolean;
+  /** Phones wait for many seconds: longer than the worker looks ahead, and than anybody watches slowly. */
+  readonly patient?: boolean;
   /** Services wait for each other for seconds: where such a wait cannot be shortened, it passes in real time. */
   readonly patient?: boolean;
 }
@@ -84,6 +88,7 @@ export function handFactor(scenario: Scenario): number {
 export const tempoOf = (scenario: Scenario): Tempo => ({
   handFactor: handFactor(scenario),
   busy: scenario.clients.some(({ workload }) => workload !== undefined),
+  patient: scenario.clients.some(({ deadline }) => deadline > PATIENT),
   patient: lookedAt(scenario).own !== undefined,
 });
 

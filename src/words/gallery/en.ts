@@ -10,7 +10,8 @@ export const en = {
   show: 'Show me',
   showThis: (p: { title: string }) => `Show me: ${p.title}`,
   /** While it is shown. */
-  shown: (p: { title: string; see: string }) => `${p.title}. ${p.see}`,
+  shown: (p: { title: string; see: string }) =>
+    `${p.title}${p.title.endsWith('?') ? '' : '.'} ${p.see}`,
   soFar: 'This run so far',
   episode: 'A podcast on CAP says',
   measured: 'This run so far',

@@ -9,7 +9,7 @@ export const hiLatn: GalleryMessages = {
   ofSystem: (p) => `${p.name}: Try kijiye`,
   show: 'Dikhaiye',
   showThis: (p) => `Dikhaiye: ${p.title}`,
-  shown: (p) => `${p.title}. ${p.see}`,
+  shown: (p) => `${p.title}${p.title.endsWith('?') ? '' : '.'} ${p.see}`,
   soFar: 'Is run mein ab tak',
   episode: 'CAP ka ek podcast kehta hai',
   measured: 'Is run mein ab tak',

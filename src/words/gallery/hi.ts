@@ -9,7 +9,7 @@ export const hi: GalleryMessages = {
   ofSystem: (p) => `${p.name}: करके देखिए`,
   show: 'दिखाइए',
   showThis: (p) => `दिखाइए: ${p.title}`,
-  shown: (p) => `${p.title}। ${p.see}`,
+  shown: (p) => `${p.title}${p.title.endsWith('?') ? '' : '।'} ${p.see}`,
   soFar: 'इस रन में अब तक',
   episode: 'CAP का एक पॉडकास्ट कहता है',
   measured: 'इस रन में अब तक',

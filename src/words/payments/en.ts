@@ -61,6 +61,7 @@ export const en = {
     notTaken: 'Nothing was taken.',
     turnedAway: 'Nothing was taken. A bank is silent, so the switch did not begin.',
     busy: 'Nothing was taken. Too many are paying just now.',
+    notAgain: 'don’t pay again',
     unknown: 'It may or may not have happened.',
     unheardOf: 'The switch has not heard of it.',
     taken: (p: Paying) => `Taken from you. Not yet confirmed to ${p.payee}.`,
@@ -85,8 +86,8 @@ export const en = {
     turnedAway: 'has not begun it',
     waits: 'waits for an answer',
     again: (p: { wait: number }) => `no answer; again in ${wholeSeconds(p.wait)}`,
-    knowsPaid: (p: { since: number }) => `knows since ${moment(p.since)}: paid`,
-    knowsUnpaid: (p: { since: number }) => `knows since ${moment(p.since)}: not paid`,
+    knowsPaid: (p: { since: number }) => `heard at ${moment(p.since)}: paid`,
+    knowsUnpaid: (p: { since: number }) => `heard at ${moment(p.since)}: not paid`,
     dropped: 'has called it off',
   },
   caption: {
@@ -104,6 +105,7 @@ export const en = {
     freeing: 'No “ready” from both. It is off, and the banks are told so.',
     tells: 'It is over. The switch tells the phone.',
     severalCutOff: 'Several banks are cut off.',
+    repaired: 'All is repaired. The switch learns that when it asks next.',
     known: 'The switch knows how it ended. The phone has yet to ask.',
   },
   map: {
@@ -137,7 +139,7 @@ export const en = {
   panel: {
     title: 'Where the money is',
     pending:
-      'Pending means that nobody near you knows. A silent bank may have done it, with only its answer lost, or never have heard.',
+      'Pending means that nobody near you knows. Meanwhile the payer’s bank may have taken the money, and the switch remembers whom it is owed. A silent bank may have done it, with only its answer lost, or never have heard.',
     so: {
       payments:
         'So the switch does not guess: it asks again under the same id, until the bank answers.',

@@ -46,6 +46,7 @@ export const hiLatn: PaymentMessages = {
     notTaken: 'Paise nahi kate.',
     turnedAway: 'Paise nahi kate. Ek bank chup hai, isliye switch ne shuru hi nahi kiya.',
     busy: 'Paise nahi kate. Abhi bahut zyada payments aa rahe hain.',
+    notAgain: 'dobara mat bhejiye',
     unknown: 'Hua ya nahi, abhi pata nahi.',
     unheardOf: 'Switch tak yeh pahuncha hi nahi.',
     taken: (p) => `Aapke paise kat gaye. ${p.payee} ko mile ya nahi, abhi pata nahi.`,
@@ -74,8 +75,8 @@ export const hiLatn: PaymentMessages = {
     turnedAway: 'shuru hi nahi kiya',
     waits: 'jawab ka wait',
     again: (p) => `jawab nahi; phir ${seconds(p.wait, 'sec')} mein`,
-    knowsPaid: (p) => `${moment(p.since)} se pata hai: Paid`,
-    knowsUnpaid: (p) => `${moment(p.since)} se pata hai: nahi hua`,
+    knowsPaid: (p) => `${moment(p.since)} par pata chala: Paid`,
+    knowsUnpaid: (p) => `${moment(p.since)} par pata chala: nahi hua`,
     dropped: 'cancel kar diya',
   },
   caption: {
@@ -93,6 +94,7 @@ export const hiLatn: PaymentMessages = {
     freeing: 'Dono ka “ready” nahi aaya. Payment cancel, aur banks ko yahi khabar.',
     tells: 'Ho gaya faisla. Switch phone ko batata hai.',
     severalCutOff: 'Kai banks baaki se alag hain.',
+    repaired: 'Repair ho gaya. Switch ko yeh agli baar poochne par pata chalega.',
     known: 'Switch ko nateeja pata hai. Phone ka poochna baaki hai.',
   },
   map: {
@@ -126,7 +128,7 @@ export const hiLatn: PaymentMessages = {
   panel: {
     title: 'Paisa kahan hai',
     pending:
-      'Pending ka matlab: aapke aas-paas kisi ko nahi pata. Ho sakta hai chup bank ne kaam kar diya ho aur sirf jawab kho gaya, ya us tak baat pahunchi hi na ho.',
+      'Pending ka matlab: aapke aas-paas kisi ko nahi pata. Tab tak kate hue paise bhejne wale ke bank ke paas hain, aur switch ko yaad hai ki kisko dene hain. Ho sakta hai chup bank ne kaam kar diya ho aur sirf jawab kho gaya, ya us tak baat pahunchi hi na ho.',
     so: {
       payments:
         'Isliye switch andaaza nahi lagata: usi id se tab tak poochta hai, jab tak bank jawab na de.',

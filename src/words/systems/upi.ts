@@ -61,7 +61,7 @@ export const says: SystemWords<Numbers> = {
   en: {
     name: 'UPI: why Pending?',
     means:
-      'Meera’s bank takes the money, Divya’s bank gives it, and the switch between them remembers how far it came. What if one of them falls silent halfway? A simplified model, not affiliated with NPCI or any bank.',
+      'Meera’s bank takes the money, Divya’s bank gives it, and the switch between them, on three machines, remembers how far it came. What if one of them falls silent halfway? A simplified model, not affiliated with NPCI or any bank.',
     gallery: {
       about: 'One payment, two banks and a switch. What if a bank falls silent halfway?',
       why: 'Money is never guessed: where nobody knows, the phone says Pending.',
@@ -129,7 +129,7 @@ export const says: SystemWords<Numbers> = {
   'hi-Latn': {
     name: 'UPI: Pending kyun?',
     means:
-      'Meera ka bank paise kaatta hai, Divya ka bank jama karta hai, aur beech ka switch yaad rakhta hai ki baat kahan tak pahunchi. Beech mein koi chup ho jaye toh? Yeh aasaan model hai, NPCI ya kisi bank ka nahi.',
+      'Meera ka bank paise kaatta hai, Divya ka bank jama karta hai, aur beech ka switch, teen machines par, yaad rakhta hai ki baat kahan tak pahunchi. Beech mein koi chup ho jaye toh? Yeh aasaan model hai, NPCI ya kisi bank ka nahi.',
     gallery: {
       about: 'Ek payment, do banks, ek switch. Beech mein ek bank chup ho jaye toh?',
       why: 'Paise mein andaaza nahi chalta: kisi ko pata na ho, toh phone Pending dikhata hai.',
@@ -141,7 +141,7 @@ export const says: SystemWords<Numbers> = {
           came: (n) => `${duration(n.took)} lage. ${hasHiLatn(n)}`,
         },
         pending: {
-          title: 'Divya ka bank kata hai, aur Meera ka payment',
+          title: 'Divya ke bank ki line kati ho, tab payment',
           see: 'Paise kat gaye, aur phir sannata.',
           turns: [
             'Pending: Meera ke kat gaye, Divya ko mile ya nahi, kisi ko nahi pata.',
@@ -150,7 +150,7 @@ export const says: SystemWords<Numbers> = {
           came: (n) => `${duration(n.took)} baad faisla hua, dobara pay kiye bina. ${hasHiLatn(n)}`,
         },
         returned: {
-          title: 'Divya ka payment, jab apna hi bank kata hai',
+          title: 'Apne hi bank ki line kati ho, tab payment',
           see: 'Bank ne paise kaate ya nahi? Woh batata nahi.',
           turns: [
             'Pending. Kate hon ya nahi, switch ko sab wapas karwana hai.',
@@ -162,7 +162,7 @@ export const says: SystemWords<Numbers> = {
         hasty: {
           title: 'Turant refund kyun nahi?',
           see: 'Divya ka bank paise jama karta hai. Sirf uska jawab kho jaata hai.',
-          turns: ['Switch ne chuppi ko na samjha, aur Meera ko refund de diya.'],
+          turns: ['Jawab nahi aaya, toh switch ne “fail” maan kar Meera ko refund de diya.'],
           came: (n) =>
             `${hasHiLatn(n)} ${BOOKS['hi-Latn'](n)} Isiliye chuppi ka matlab Pending hai.`,
         },
@@ -185,7 +185,7 @@ export const says: SystemWords<Numbers> = {
         {
           episode: 'UPI two-phase commit karta hai, aur sab copies ka confirm chahiye.',
           run: () =>
-            'Asli flow kaatta hai, jama karta hai, ya lautata hai; har service ki majority kaafi hai. Two-phase yahan compare karne ke liye hai.',
+            'Asal mein pehle paise katte hain, phir jama hote hain ya laut aate hain; har service ki majority kaafi hai. Two-phase yahan compare karne ke liye hai.',
         },
       ],
     },
@@ -198,7 +198,7 @@ export const says: SystemWords<Numbers> = {
   hi: {
     name: 'UPI: पेंडिंग क्यों?',
     means:
-      'मीरा का बैंक पैसे काटता है, दिव्या का बैंक जमा करता है, और बीच का स्विच याद रखता है कि बात कहाँ तक पहुँची। बीच में कोई चुप हो जाए तो? यह आसान मॉडल है, NPCI या किसी बैंक का नहीं।',
+      'मीरा का बैंक पैसे काटता है, दिव्या का बैंक जमा करता है, और बीच का स्विच, तीन मशीनों पर, याद रखता है कि बात कहाँ तक पहुँची। बीच में कोई चुप हो जाए तो? यह आसान मॉडल है, NPCI या किसी बैंक का नहीं।',
     gallery: {
       about: 'एक पेमेंट, दो बैंक, एक स्विच। बीच में एक बैंक चुप हो जाए तो?',
       why: 'पैसे में अंदाज़ा नहीं चलता: किसी को पता न हो, तो फ़ोन पेंडिंग दिखाता है।',
@@ -210,7 +210,7 @@ export const says: SystemWords<Numbers> = {
           came: (n) => `${duration(n.took)} लगे। ${hasHi(n)}`,
         },
         pending: {
-          title: 'दिव्या का बैंक कटा है, और मीरा का पेमेंट',
+          title: 'दिव्या के बैंक की लाइन कटी हो, तब पेमेंट',
           see: 'पैसे कट गए, और फिर सन्नाटा।',
           turns: [
             'पेंडिंग: मीरा के कट गए, दिव्या को मिले या नहीं, किसी को नहीं पता।',
@@ -219,7 +219,7 @@ export const says: SystemWords<Numbers> = {
           came: (n) => `${duration(n.took)} बाद फ़ैसला हुआ, दोबारा पेमेंट किए बिना। ${hasHi(n)}`,
         },
         returned: {
-          title: 'दिव्या का पेमेंट, जब अपना ही बैंक कटा है',
+          title: 'अपने ही बैंक की लाइन कटी हो, तब पेमेंट',
           see: 'बैंक ने पैसे काटे या नहीं? वह बताता नहीं।',
           turns: [
             'पेंडिंग। कटे हों या नहीं, स्विच को सब वापस करवाना है।',
@@ -230,7 +230,7 @@ export const says: SystemWords<Numbers> = {
         hasty: {
           title: 'तुरंत रिफ़ंड क्यों नहीं?',
           see: 'दिव्या का बैंक पैसे जमा करता है। सिर्फ़ उसका जवाब खो जाता है।',
-          turns: ['स्विच ने चुप्पी को ना समझा, और मीरा को रिफ़ंड दे दिया।'],
+          turns: ['जवाब नहीं आया, तो स्विच ने “फ़ेल” मानकर मीरा को रिफ़ंड दे दिया।'],
           came: (n) => `${hasHi(n)} ${BOOKS.hi(n)} इसीलिए चुप्पी का मतलब पेंडिंग है।`,
         },
         'two-phase': {
@@ -252,7 +252,7 @@ export const says: SystemWords<Numbers> = {
         {
           episode: 'UPI दो चरणों में कमिट करता है, और सब कॉपी की हाँ चाहिए।',
           run: () =>
-            'असली तरीक़ा काटता है, जमा करता है, या लौटाता है; हर सर्विस की मेजॉरिटी काफ़ी है। दो चरण यहाँ तुलना के लिए हैं।',
+            'असल में पहले पैसे कटते हैं, फिर जमा होते हैं या लौट आते हैं; हर सर्विस की मेजॉरिटी काफ़ी है। दो चरण यहाँ तुलना के लिए हैं।',
         },
       ],
     },

@@ -11,7 +11,7 @@ import type { Speech } from '../../told/payment-text.ts';
 type Slice = State['slice'];
 
 /** Null: it is over, for its phone too. */
-function stageText(speech: Speech, payment: Followed): string | null {
+function stageText(speech: Speech, payment: Followed, isWhole: boolean): string | null {
   const { caption } = speech.says;
   const { stage, outcome, learned } = payment;
   if (stage === null) return outcome === null ? caption.sent(payingOf(speech, payment)) : null;
@@ -19,13 +19,15 @@ function stageText(speech: Speech, payment: Followed): string | null {
     if (outcome === null) return caption.tells;
     return learned?.told === null ? caption.known : null;
   }
+  const isUnheard = payment.way.some(({ answer, attempts }) => !answer && attempts > 1);
+  if (isWhole && isUnheard) return caption.repaired;
   const text = caption[stage];
   return typeof text === 'string' ? text : text(payingOf(speech, payment));
 }
 
 /** Null: something else is broken, and the page says what. */
 function networkText({ words, says, scenario }: Speech, slice: Slice): string | null {
-  if (!anyBroken(slice)) return says.caption.idle;
+  if (isWhole(slice)) return says.caption.idle;
   const { hosts: switches } = mainService(scenario);
   const { groups, faults } = slice;
   const banks = (slice.payments?.banks ?? []).map(({ service }) => ({
@@ -45,7 +47,11 @@ function networkText({ words, says, scenario }: Speech, slice: Slice): string | 
   return unheard ? says.caption.unheard(unheard) : null;
 }
 
+/** No cable is cut, nobody is blocked, and no machine is down. */
+const isWhole = (slice: Slice): boolean =>
+  !anyBroken(slice) && slice.payments?.signs.includes(null) !== true;
+
 export function captionOf(speech: Speech, slice: Slice, cards: readonly string[]): string | null {
   const payment = slice.payments?.phones[shownPhone(slice, cards)?.client ?? ''];
-  return (payment && stageText(speech, payment)) ?? networkText(speech, slice);
+  return (payment && stageText(speech, payment, isWhole(slice))) ?? networkText(speech, slice);
 }

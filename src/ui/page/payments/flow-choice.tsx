@@ -1,5 +1,6 @@
 /** In place of the rule: how the switch goes on when a bank is silent. Choosing replays the hands. */
 import { useEffect, useId, useState } from 'react';
+import { useShallow } from 'zustand/shallow';
 import { FLOWS, changesTo, setupOf } from '../../../store/run/payment-settings.ts';
 import type { Flow } from '../../../store/run/payment-settings.ts';
 import type { App } from '../../../store/state/app.ts';
@@ -24,7 +25,7 @@ export function FlowName({ says, flow }: { readonly says: PaymentMessages; reado
 export function FlowChoice() {
   const { app, screen } = useShell();
   const says = useSpeech()?.says;
-  const flow = useApp(({ scenario }) => setupOf(scenario).flow);
+  const { flow, hasty } = useApp(useShallow(({ scenario }) => setupOf(scenario)));
   const [open, setOpen] = useState(false);
   const name = useId();
   useEffect(() => {
@@ -34,7 +35,7 @@ export function FlowChoice() {
   if (!says) return null;
   const more = () => app.actions.openPanel('payments');
   return (
-    <div className="rule flow-choice" data-folded="true" data-open={open}>
+    <div className="rule flow-choice" data-folded="true" data-open={open} data-hasty={hasty}>
       <div className="rule-folded only-phone">
         <button
           type="button"
@@ -58,11 +59,11 @@ export function FlowChoice() {
         <legend>{says.flows.ask}</legend>
         <div className="rule-parts">
           {FLOWS.map((each) => (
-            <label key={each} data-checked={each === flow}>
+            <label key={each} data-checked={each === flow && !hasty}>
               <input
                 type="radio"
                 name={name}
-                checked={each === flow}
+                checked={each === flow && !hasty}
                 onChange={() => {
                   setOpen(false);
                   chooseFlow(app, each);

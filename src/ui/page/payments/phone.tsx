@@ -78,6 +78,7 @@ export function Slip({ speech, payment }: Shown) {
       <span>
         <output>
           <b>{head}</b> · {says.what(payingOf(speech, payment))}
+          {mark === 'pending' && <b> · {says.notAgain}</b>}
           {tail !== '' && <span className="paying-tail"> {tail}</span>}
         </output>{' '}
         {/* It ticks: outside of what is read aloud. */}

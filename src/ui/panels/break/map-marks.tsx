@@ -1,4 +1,5 @@
 /** What hands broke, on the map: strained cables, closed ways and the plates that say by how much. */
+import { blockOf } from '../../../store/run/groups.ts';
 import type { Slice } from '../../../store/state/state.ts';
 import type { CableCurve } from '../../../view/cable-curve.ts';
 import { pathOf } from '../../../view/geometry.ts';
@@ -61,8 +62,29 @@ function Stormy({ curve, layout }: { curve: CableCurve; layout: MapLayout }) {
 /** Marks stand this far from the node whose ears are closed, per mille of the way. */
 const AT_EAR = 240;
 
-function Ways({ layout, tongue, slice }: MarksProps) {
-  const { blocked, held } = slice.faults;
+type Pair = readonly [from: string, to: string];
+
+/** A named cut that is one way is marked on its cables, not between each two of its hosts. */
+function gathered(blocked: readonly Pair[], { layout, tongue }: MarksProps): readonly Pair[] {
+  const { scenario } = tongue;
+  return scenario.cuts.reduce((pairs, cut) => {
+    const own = cut.oneWay ? blockOf(scenario, cut).pairs : [];
+    if (own.length === 0 || !own.every((pair) => pairs.some(isPair(...pair)))) return pairs;
+    const isUnheard = (site: string | undefined): boolean =>
+      scenario.hosts.some((host) => host.site === site && cut.groups[0]!.hosts.includes(host.id));
+    const cables = layout.cables
+      .filter(({ fibre }) => cut.fibres.includes(fibre))
+      .map(({ fibre, a, b }): Pair =>
+        isUnheard(scenario.fibres.find(({ id }) => id === fibre)?.a) ? [a, b] : [b, a],
+      );
+    return [...pairs.filter((pair) => !own.some(isPair(...pair))), ...cables];
+  }, blocked);
+}
+
+function Ways(props: MarksProps) {
+  const { layout, tongue, slice } = props;
+  const { held } = slice.faults;
+  const blocked = gathered(slice.faults.blocked, props);
   const hosts = tongue.scenario.hosts.map(({ id }) => id);
   const muted = (host: string): boolean =>
     !['none', 'some-deaf'].includes(muteOf(slice, host, hosts).kind);

@@ -61,7 +61,7 @@ function Told({ says, system, gallery }: Place) {
   const { own } = useShell();
   const numbers = useNumbers();
   const shown = useScreen(({ showing }) => showing);
-  const told = (shown && gallery.tries[shown.id]?.came) ?? gallery.end;
+  const told = (shown?.over ? gallery.tries[shown.id]?.came : undefined) ?? gallery.end;
   return (
     <>
       <h3>{says.soFar}</h3>
