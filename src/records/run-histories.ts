@@ -59,7 +59,11 @@ export type Seen = Pick<Simulation, 'scenario' | 'run' | 'history'>;
 
 export function runHistories(seen: Seen): TimedHistory[] {
   const { scenario, run, history } = seen;
+  const isCalledOnly = (service: string): boolean =>
+    scenario.clients.length > 0 && scenario.clients.every((client) => client.service !== service);
   return Object.entries(scenario.services).flatMap(([service, settings]) => {
+    // No client saw anything of a service that only others call.
+    if (settings.keys && isCalledOnly(service)) return [];
     const keys = Object.keys(settings.initial);
     const merging = keys.filter((key) => mergesAt(settings, key));
     if (merging.length === 0) return [historyOf(seen, service, fileEvents)];

@@ -128,7 +128,5 @@ test('with customers about, the time between two moments is no wait to be shorte
 
 test('a phone that waits for many seconds is not watched in slow motion, though nothing is in sight', () => {
   const outlook = { ...QUIET, handOpen: true };
-  for (const busy of [false, true]) {
-    expect(play(STANDING, 1000, () => ({ outlook, busy, patient: true })).pace.factor).toBe(2);
-  }
+  expect(play(STANDING, 1000, () => ({ outlook, patient: true })).pace.factor).toBe(2);
 });

@@ -18,7 +18,7 @@ import type { World } from '../measure/world.ts';
 export const CHRONICLE_LINES = 600;
 /** A repeat joins its line if it comes so soon after the last one ... */
 const FOLD_WITHIN: Micros = 3_000_000;
-/** ... and no more lines than this have begun since. */
+/** ... and no more lines than this have begun since, for each service. */
 const FOLD_REACH = 16;
 
 const NOWHERE = -1;
@@ -231,7 +231,8 @@ export class Chronicle implements Observer {
   /** The line that this repeats, to be written; or null. */
   private repeated(now: Micros, slot: Slot, told: Told): Entry | null {
     const { entries } = this;
-    for (let i = entries.length - 1; i >= 0 && i >= entries.length - FOLD_REACH; i--) {
+    const reach = FOLD_REACH * this.world.services.length;
+    for (let i = entries.length - 1; i >= 0 && i >= entries.length - reach; i--) {
       const entry = entries[i]!;
       if (entry.slot !== slot || !joins(entry, now, told)) continue;
       if (now - entry.last > FOLD_WITHIN || !this.goesOn(told.happening)) return null;

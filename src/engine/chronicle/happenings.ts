@@ -6,6 +6,7 @@
 import type { OperationRecord } from '../history/history.ts';
 import type { Death, Endpoint, Slot, TouchDeed } from '../kernel/ports.ts';
 import type { FoundViolation, LostWrite } from '../measure/measures.ts';
+import { wishOf } from '../model.ts';
 import type { MessageClass, Micros, OperationId, ReplicaId, VersionId } from '../model.ts';
 import type { DynamoNote } from '../protocol/dynamo/notes.ts';
 import type { CallNote, RaftNote } from '../protocol/raft/messages.ts';
@@ -103,7 +104,8 @@ export interface Telling<H = Happening> {
   readonly atOnce?: true;
 }
 
-const id = (happening: { readonly id: OperationId }) => [happening.id];
+/** A call, a check and what came of a call are told as the wish that they serve. */
+const id = (happening: { readonly id: OperationId }) => [wishOf(happening.id)];
 const operation = (happening: { readonly operation: OperationId }) => [happening.operation];
 const version = (happening: { readonly version: VersionId }) => [happening.version];
 const fibre = (happening: { readonly fibre: number }) =>

@@ -52,6 +52,8 @@ interface Step {
   readonly deed: Deed;
   /** What was said until now is over once this has come to something: the next sentence begins. */
   readonly turns?: true;
+  /** In front of a room time stands here until the next press. */
+  readonly holds?: true;
 }
 
 /** Something to try, which the page can also show by itself. */

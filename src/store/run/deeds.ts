@@ -44,3 +44,5 @@ export class Deeds {
     lost.act();
   }
 }
+
+export { wishOf } from '../../engine/index.ts';

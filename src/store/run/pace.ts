@@ -13,7 +13,6 @@ const HOP_SECONDS = 0.5;
 const AFTERMATH_FACTOR = 1 / 4;
 const AFTERMATH: Micros = 1_000_000;
 const LONGEST_WAIT_SECONDS = 2.5;
-const PATIENT: Micros = 2_000_000;
 const PATIENT_FACTOR = 2;
 const RAMP_MS = 300;
 /** Braking: this many screen seconds before a hop the factor begins to fall. */
@@ -41,9 +40,7 @@ export interface Tempo {
   readonly handFactor: number;
   /** Customers act by themselves: between two moments something happens all the time. */
   readonly busy: boolean;
-  /** Phones wait for many seconds: longer than the worker looks ahead, and than anybody watches slowly. */
-  readonly patient?: boolean;
-  /** Services wait for each other for seconds: where such a wait cannot be shortened, it passes in real time. */
+  /** Services wait for each other for seconds: longer than the worker looks ahead, or anybody watches slowly. */
   readonly patient?: boolean;
 }
 
@@ -88,7 +85,6 @@ export function handFactor(scenario: Scenario): number {
 export const tempoOf = (scenario: Scenario): Tempo => ({
   handFactor: handFactor(scenario),
   busy: scenario.clients.some(({ workload }) => workload !== undefined),
-  patient: scenario.clients.some(({ deadline }) => deadline > PATIENT),
   patient: lookedAt(scenario).own !== undefined,
 });
 
@@ -105,7 +101,10 @@ export function lastChange(acts: readonly Intervention[], playhead: Micros): Mic
 /** What Auto wants before ramps, waits and brakes. */
 function wanted(input: PaceInput): Pick<Speed, 'factor' | 'because'> {
   const { outlook, changedAt, playhead } = input;
-  if (outlook && (outlook.handMoves || (outlook.handOpen && !(input.busy && input.patient)))) {
+  if (input.patient && !input.busy && outlook?.handOpen && !outlook.handMoves) {
+    return { factor: PATIENT_FACTOR, because: 'wait' };
+  }
+  if (outlook && (outlook.handMoves || (outlook.handOpen && !input.patient))) {
     return { factor: input.handFactor, because: 'hand' };
   }
   if (changedAt !== null && playhead - changedAt < AFTERMATH) {

@@ -33,7 +33,7 @@ const KIND_OF: Readonly<Record<Happening['kind'], FeedKind>> = {
   'duplicate-answered': 'answers',
   called: 'answers',
   'call-returned': 'answers',
-  breaker: 'faults',
+  breaker: 'verdicts',
   unavailable: 'answers',
   'timed-out': 'answers',
   invoked: 'answers',

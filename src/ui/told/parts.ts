@@ -1,5 +1,6 @@
 /** What sentences are made of: names of copies, cables, people and operations, in words. */
 import type { ChronicleLine, OperationId, OperationRecord, Scenario } from '../../engine/index.ts';
+import { wishOf } from '../../store/run/deeds.ts';
 import type { Messages } from '../../words/en.ts';
 import { list } from '../../words/format.ts';
 import type { InsideMessages } from '../../words/load-inside.ts';
@@ -90,7 +91,7 @@ export class Parts {
   }
 
   record(id: OperationId): OperationRecord | undefined {
-    return this.line.operations.find((operation) => operation.id === id);
+    return this.line.operations.find((operation) => operation.id === wishOf(id));
   }
 
   /** An operation in words; many of a crowd's are one. */

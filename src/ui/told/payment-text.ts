@@ -1,5 +1,5 @@
 /** A payment between banks in words: what its phone can know, and what banks and switch have really done. */
-import type { Followed, Hop, Micros, Scenario } from '../../engine/index.ts';
+import type { Followed, Hop, Micros, Scenario, Tally } from '../../engine/index.ts';
 import { bankOf } from '../../store/run/payment-settings.ts';
 import type { Messages } from '../../words/en.ts';
 import type { PaymentMessages } from '../../words/load-payments.ts';
@@ -66,7 +66,7 @@ function lateSlip(speech: Speech, payment: Followed, now: Micros): Slip {
   const took = last!.at - payment.invokedAt;
   if (told === 'ok') return { mark: 'paid', head: says.phone.paidAfter({ took }), tail: '' };
   if (last!.stage === 'returned')
-    return { mark: 'declined', head: says.phone.returnedAfter({ took }), tail: '' };
+    return { mark: 'declined', head: says.phone.returnedAfter({ took }), tail: says.phone.isBack };
   const { notTaken, tooLittle, comesBack } = says.phone;
   const why = last!.stage === 'dropped' ? notTaken : comesBack;
   return { mark: 'declined', head: says.notPaid, tail: told === 'insufficient' ? tooLittle : why };
@@ -171,4 +171,10 @@ export function stationsOf(
     { name: says.switch, ...switchDid(says, payment, now) },
     { name: to, ...payeeDid(says, payment) },
   ];
+}
+
+/** Null: no bank was silent, or nobody else has paid since. */
+export function bystandersText({ words, says }: Speech, { bystanders }: Tally): string | null {
+  if (!bystanders || bystanders.asked === 0) return null;
+  return says.board.bystanders({ ...bystanders, bank: placeName(words, bystanders.bank) });
 }

@@ -39,9 +39,9 @@ export const en = {
   breaker: {
     states: { closed: 'closed', open: 'open', 'half-open': 'half-open' },
     note: {
-      closed: 'Circuit breaker closed: all is let in',
-      open: 'Circuit breaker open: that bank is left alone',
-      'half-open': 'Circuit breaker half-open: one payment may try',
+      closed: (_: Bank) => 'Circuit breaker closed: all is let in',
+      open: (p: Bank) => `Circuit breaker open: none for ${p.bank}`,
+      'half-open': (p: Bank) => `Circuit breaker half-open: one trial, ${p.bank}`,
     },
     with: 'With circuit breaker',
     without: 'No circuit breaker',
@@ -58,6 +58,7 @@ export const en = {
     returnedAfter: (p: { took: number }) => `Returned after ${duration(p.took)}`,
     tooLittle: 'There is not enough in the account.',
     comesBack: 'If it was taken, it comes back.',
+    isBack: 'If it was taken, it is back.',
     notTaken: 'Nothing was taken.',
     turnedAway: 'Nothing was taken. A bank is silent, so the switch did not begin.',
     busy: 'Nothing was taken. Too many are paying just now.',
@@ -106,11 +107,14 @@ export const en = {
     tells: 'It is over. The switch tells the phone.',
     severalCutOff: 'Several banks are cut off.',
     repaired: 'All is repaired. The switch learns that when it asks next.',
+    parted: 'The switch is parted. Its majority goes on, the rest refuses.',
+    noMajority: 'No side has a majority of the switch. Nothing begins.',
     known: 'The switch knows how it ended. The phone has yet to ask.',
   },
   map: {
     account: (p: { name: string }) => `${p.name}’s account`,
     open: 'unfinished',
+    swamped: 'swamped',
     calls: (p: { n: number }) => `${count(p.n)} unanswered`,
     asks: {
       take: (p: Amount) => `take ${rupees(p.amount)}`,

@@ -24,9 +24,9 @@ export const hiLatn: PaymentMessages = {
   breaker: {
     states: { closed: 'closed', open: 'open', 'half-open': 'half-open' },
     note: {
-      closed: 'Circuit breaker closed: sab payments chalu',
-      open: 'Circuit breaker open: us bank ke payments band',
-      'half-open': 'Circuit breaker half-open: ek payment ka trial',
+      closed: () => 'Circuit breaker closed: sab payments chalu',
+      open: (p) => `Circuit breaker open: ${p.bank} band`,
+      'half-open': (p) => `Circuit breaker half-open: ek trial, ${p.bank}`,
     },
     with: 'Circuit breaker ke saath',
     without: 'Bina circuit breaker',
@@ -43,6 +43,7 @@ export const hiLatn: PaymentMessages = {
     returnedAfter: (p) => `${duration(p.took)} baad wapas`,
     tooLittle: 'Account mein itne paise nahi hain.',
     comesBack: 'Paise kate honge toh wapas aayenge.',
+    isBack: 'Paise kate honge toh wapas aa gaye.',
     notTaken: 'Paise nahi kate.',
     turnedAway: 'Paise nahi kate. Ek bank chup hai, isliye switch ne shuru hi nahi kiya.',
     busy: 'Paise nahi kate. Abhi bahut zyada payments aa rahe hain.',
@@ -95,11 +96,14 @@ export const hiLatn: PaymentMessages = {
     tells: 'Ho gaya faisla. Switch phone ko batata hai.',
     severalCutOff: 'Kai banks baaki se alag hain.',
     repaired: 'Repair ho gaya. Switch ko yeh agli baar poochne par pata chalega.',
+    parted: 'Switch bant gaya. Majority ka kaam chalu, baaki mana karta hai.',
+    noMajority: 'Switch ki majority kisi taraf nahi. Koi payment shuru nahi hoga.',
     known: 'Switch ko nateeja pata hai. Phone ka poochna baaki hai.',
   },
   map: {
     account: (p) => `${p.name} ka account`,
     open: 'baaki',
+    swamped: 'overload',
     calls: (p) => `bina jawab: ${count(p.n)}`,
     asks: {
       take: (p) => `${rupees(p.amount)} kaatiye`,

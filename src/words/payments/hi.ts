@@ -24,9 +24,9 @@ export const hi: PaymentMessages = {
   breaker: {
     states: { closed: 'closed', open: 'open', 'half-open': 'half-open' },
     note: {
-      closed: 'सर्किट ब्रेकर closed: सब पेमेंट चालू',
-      open: 'सर्किट ब्रेकर open: उस बैंक के पेमेंट बंद',
-      'half-open': 'सर्किट ब्रेकर half-open: एक पेमेंट का ट्रायल',
+      closed: () => 'सर्किट ब्रेकर closed: सब पेमेंट चालू',
+      open: (p) => `सर्किट ब्रेकर open: ${p.bank} बंद`,
+      'half-open': (p) => `सर्किट ब्रेकर half-open: एक ट्रायल, ${p.bank}`,
     },
     with: 'सर्किट ब्रेकर के साथ',
     without: 'बिना सर्किट ब्रेकर',
@@ -43,6 +43,7 @@ export const hi: PaymentMessages = {
     returnedAfter: (p) => `${duration(p.took)} बाद वापस`,
     tooLittle: 'खाते में इतने पैसे नहीं हैं।',
     comesBack: 'पैसे कटे होंगे तो वापस आएँगे।',
+    isBack: 'पैसे कटे होंगे तो वापस आ गए।',
     notTaken: 'पैसे नहीं कटे।',
     turnedAway: 'पैसे नहीं कटे। एक बैंक चुप है, इसलिए स्विच ने शुरू ही नहीं किया।',
     busy: 'पैसे नहीं कटे। अभी बहुत ज़्यादा पेमेंट आ रहे हैं।',
@@ -91,11 +92,14 @@ export const hi: PaymentMessages = {
     tells: 'फ़ैसला हो गया। स्विच फ़ोन को बताता है।',
     severalCutOff: 'कई बैंक बाक़ी से अलग हैं।',
     repaired: 'सब जुड़ गया। स्विच को यह अगली बार पूछने पर पता चलेगा।',
+    parted: 'स्विच बँट गया। मेजॉरिटी का काम चालू, बाक़ी मना करता है।',
+    noMajority: 'स्विच की मेजॉरिटी किसी तरफ़ नहीं। कोई पेमेंट शुरू नहीं होगा।',
     known: 'स्विच को नतीजा पता है। फ़ोन का पूछना बाक़ी है।',
   },
   map: {
     account: (p) => `${p.name} का खाता`,
     open: 'बाक़ी',
+    swamped: 'ओवरलोड',
     calls: (p) => `बिना जवाब: ${count(p.n)}`,
     asks: {
       take: (p) => `${rupees(p.amount)} काटिए`,

@@ -83,8 +83,9 @@ const written = (it: KeptEn) => ({
   lent: {
     label: 'This link',
     /** What a run is, to somebody who knows nothing of it. */
-    sent: (p: { copies: number; payments: number; cut: boolean }) => {
-      const copies = `${count(p.copies)} copies of one database`;
+    sent: (p: { copies: number; services?: number; payments: number; cut: boolean }) => {
+      const copies =
+        (p.services ?? 1) > 1 ? 'Several services' : `${count(p.copies)} copies of one database`;
       const payments = p.payments === 1 ? `one ${it.one}` : `${count(p.payments)} ${it.many}`;
       const all = [
         copies,

@@ -86,7 +86,7 @@ const written = (it: KeptHi): ShareMessages => ({
     sent: (p) => {
       const payments = p.payments > 0 ? [plural(p.payments, it.one, it.many)] : [];
       const all = [
-        `Ek database ki ${count(p.copies)} copies`,
+        (p.services ?? 1) > 1 ? 'Kai services' : `Ek database ki ${count(p.copies)} copies`,
         ...payments,
         ...(p.cut ? ['kata network'] : []),
       ];

@@ -82,7 +82,7 @@ const written = (it: KeptHi): ShareMessages => ({
     sent: (p) => {
       const payments = p.payments > 0 ? [`${count(p.payments)} ${it.many}`] : [];
       const all = [
-        `एक डेटाबेस की ${count(p.copies)} कॉपी`,
+        (p.services ?? 1) > 1 ? 'कई सर्विस' : `एक डेटाबेस की ${count(p.copies)} कॉपी`,
         ...payments,
         ...(p.cut ? ['कटा नेटवर्क'] : []),
       ];

@@ -10,22 +10,22 @@ function endEn(n: Numbers): string {
   if (n.werePending === 0)
     return `Payments so far: ${count(n.asked)}, none Pending. ${BOOKS.en(n)}`;
   const last = n.lastKnownAt > 0 ? `, the last at ${moment(n.lastKnownAt)}` : '';
-  return `Were Pending: ${count(n.werePending)}. Paid since: ${count(n.paidLate)}, returned: ${count(n.returnedLate)}${last}. ${BOOKS.en(n)}`;
+  return `Were Pending: ${count(n.werePending)}. Paid since: ${count(n.paidLate)}, returned: ${count(n.returnedLate)}${last}. ${BOOKS.en(n)}${n.pending > 0 ? ` Phones that do not know yet: ${count(n.pending)}.` : ''}`;
 }
 function endHiLatn(n: Numbers): string {
   const books = BOOKS['hi-Latn'](n);
   if (n.werePending === 0) return `Ab tak payments: ${count(n.asked)}, koi Pending nahi. ${books}`;
   const last = n.lastKnownAt > 0 ? `, aakhri ${moment(n.lastKnownAt)} par` : '';
-  return `Pending hue: ${count(n.werePending)}. Baad mein Paid: ${count(n.paidLate)}, wapas: ${count(n.returnedLate)}${last}. ${books}`;
+  return `Pending hue: ${count(n.werePending)}. Baad mein Paid: ${count(n.paidLate)}, wapas: ${count(n.returnedLate)}${last}. ${books}${n.pending > 0 ? ` Phones jinko abhi pata nahi: ${count(n.pending)}.` : ''}`;
 }
 function endHi(n: Numbers): string {
   if (n.werePending === 0) return `अब तक पेमेंट: ${count(n.asked)}, कोई पेंडिंग नहीं। ${BOOKS.hi(n)}`;
   const last = n.lastKnownAt > 0 ? `, आख़िरी ${moment(n.lastKnownAt)} पर` : '';
-  return `पेंडिंग हुए: ${count(n.werePending)}। बाद में हो गए: ${count(n.paidLate)}, वापस: ${count(n.returnedLate)}${last}। ${BOOKS.hi(n)}`;
+  return `पेंडिंग हुए: ${count(n.werePending)}। बाद में हो गए: ${count(n.paidLate)}, वापस: ${count(n.returnedLate)}${last}। ${BOOKS.hi(n)}${n.pending > 0 ? ` फ़ोन जिनको अभी पता नहीं: ${count(n.pending)}।` : ''}`;
 }
 
 const othersEn = (n: Numbers): string =>
-  `Between Mumbai and Delhi ${count(n.othersAnswered)} of ${count(n.others)} payments were answered. Were Pending in all: ${count(n.werePending)}.`;
+  `Between Mumbai and Delhi ${count(n.othersAnswered)} of ${count(n.others)} payments were answered. All Pending so far: ${count(n.werePending)}.`;
 const othersHiLatn = (n: Numbers): string =>
   `Mumbai aur Delhi ke beech jawab: ${count(n.others)} mein se ${count(n.othersAnswered)}. Kul Pending: ${count(n.werePending)}.`;
 const othersHi = (n: Numbers): string =>
@@ -65,7 +65,7 @@ export const says: SystemWords<Numbers> = {
             'Open: Meera is told no at once. Every 5 s it is half-open, for one trial.',
             'The bank is back. A trial is answered, and the breaker closes.',
           ],
-          came: (n) => `${othersEn(n)} Turned away at once: ${count(n.turnedAway)}.`,
+          came: (n) => `${othersEn(n)} “Side by side” shows it without the breaker, too.`,
         },
       },
       end: endEn,
@@ -141,7 +141,7 @@ export const says: SystemWords<Numbers> = {
             'Open: Meera ko turant na mili. Har 5 s mein half-open, ek trial ke liye.',
             'Bank wapas aa gaya. Trial ka jawab aate hi breaker closed.',
           ],
-          came: (n) => `${othersHiLatn(n)} Turant mana: ${count(n.turnedAway)}.`,
+          came: (n) => `${othersHiLatn(n)} “Saath-saath” mein yahi bina breaker ke bhi dikhta hai.`,
         },
       },
       end: endHiLatn,
@@ -218,7 +218,7 @@ export const says: SystemWords<Numbers> = {
             'Open: मीरा को तुरंत ना मिली। हर 5 सेकंड में half-open, एक ट्रायल के लिए।',
             'बैंक लौट आया। ट्रायल का जवाब आते ही ब्रेकर closed।',
           ],
-          came: (n) => `${othersHi(n)} तुरंत मना: ${count(n.turnedAway)}।`,
+          came: (n) => `${othersHi(n)} “साथ-साथ” में यही बिना ब्रेकर के भी दिखता है।`,
         },
       },
       end: endHi,

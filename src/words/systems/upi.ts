@@ -6,11 +6,12 @@ export interface Numbers {
   readonly asked: number;
   readonly answered: number;
   readonly werePending: number;
+  /** Phones that still say so. */
+  readonly pending: number;
   readonly paidLate: number;
   readonly returnedLate: number;
   /** Micros: when the switch heard the last word about one that was Pending. */
   readonly lastKnownAt: number;
-  readonly turnedAway: number;
   /** Rupees beyond those at the start; NaN while the books cannot be read. */
   readonly made: number;
   readonly medianMs: number;

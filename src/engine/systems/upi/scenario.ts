@@ -42,11 +42,11 @@ type BankCity = (typeof BANKS)[number];
 export const bankOf = (city: BankCity): string => `bank-${city}`;
 const machinesOf = (bank: string): string[] => [1, 2, 3].map((n) => `${bank}-${n}`);
 /** Drawn beside its city. */
-const BESIDE = 0.4;
+const beside = (degrees: number): number => Number((degrees + 0.4).toFixed(4));
 
 const bankSites = BANKS.map((city): Site => {
   const { lon, lat } = CITIES.find(({ id }) => id === city)!;
-  return { id: bankOf(city), lon: lon + BESIDE, lat: lat + BESIDE };
+  return { id: bankOf(city), lon: beside(lon), lat: beside(lat) };
 });
 
 const ELECTIONS = { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800), heartbeat: ms(100) };

@@ -23,10 +23,14 @@ export const pays = (client: Friend, payee: Friend): HandAct => ({
 const first = (deed: Deed) => ({ after: 0, deed });
 const turn = (after: Micros, deed: Deed = { kind: 'watch' }) =>
   ({ after, deed, turns: true }) as const;
+/** For a hall to look at. */
+const hold = (after: Micros) => ({ after, deed: { kind: 'watch' }, holds: true }) as const;
 const under = (name: string) => first({ kind: 'strategy', name });
 const cut = first({ kind: 'cut', fibres: BANK_LINE });
 const repair = { kind: 'repair' } as const;
 const TAP = ms(500);
+/** The phone has given up waiting, and its first check is answered. */
+const PENDING = TAP + ms(17_000);
 
 const sight = { service: 'switch', key: ADDRESSES.meera };
 /** Every service has a leader by then. */
@@ -37,12 +41,12 @@ export const TRIES: readonly Try[] = [
   {
     id: 'pending',
     // The switch asks again 21 s after the tap, and the phone a second later.
-    steps: [cut, turn(TAP, pays('meera', 'divya')), turn(ms(20_000), repair)],
+    steps: [cut, turn(TAP, pays('meera', 'divya')), hold(PENDING), turn(ms(20_000), repair)],
     ...ONE,
   },
   {
     id: 'returned',
-    steps: [cut, turn(TAP, pays('divya', 'meera')), turn(ms(20_000), repair)],
+    steps: [cut, turn(TAP, pays('divya', 'meera')), hold(PENDING), turn(ms(20_000), repair)],
     ...ONE,
   },
   {
@@ -72,13 +76,18 @@ const EVENING = { sight, look: 'bank-bengaluru-1', from: BEGINS };
 const fast = first({ kind: 'speed', factor: 4 });
 const at = (moment: Micros, deed?: Deed) => turn(moment - BEGINS, deed);
 const FIRST_PENDING = CUT.from + ms(15_000);
+const worst = hold(CUT.to - ms(2000) - BEGINS);
 const over = { after: CUT.to + ms(20_000) - BEGINS, deed: { kind: 'watch' } } as const;
 
 export const EVENING_TRIES: readonly Try[] = [
-  { id: 'evening', steps: [fast, at(CUT.from), at(FIRST_PENDING), at(CUT.to), over], ...EVENING },
+  {
+    id: 'evening',
+    steps: [fast, at(CUT.from), at(FIRST_PENDING), worst, at(CUT.to), over],
+    ...EVENING,
+  },
   {
     id: 'storm',
-    steps: [under('storm'), fast, at(FIRST_PENDING), at(CUT.to), over],
+    steps: [under('storm'), fast, at(FIRST_PENDING), worst, at(CUT.to), over],
     ...EVENING,
     look: 'switch-hyderabad',
   },
@@ -88,6 +97,7 @@ export const EVENING_TRIES: readonly Try[] = [
       under('storm-breaker'),
       fast,
       at(CUT.from + ms(9000), pays('meera', 'divya')),
+      hold(CUT.from + ms(10_000) - BEGINS),
       at(CUT.to),
       over,
     ],

@@ -16,7 +16,7 @@ export function Sent(props: { readonly run: Run; readonly says: ShareMessages['l
   const copies = mainService(scenario).hosts.length;
   return (
     <>
-      <p>{says.sent({ copies, payments, cut })}</p>
+      <p>{says.sent({ copies, payments, cut, services: Object.keys(scenario.services).length })}</p>
       <button type="button" className="button lent-play" onClick={() => playSent(true)}>
         <ToolIcon kind="play" />
         {says.play}

@@ -4,11 +4,13 @@ import type { State } from '../../../store/state/state.ts';
 import type { Messages } from '../../../words/en.ts';
 import { placeName } from '../../../words/names.ts';
 import { cutOffName, strandedText } from '../../told/caption-text.ts';
-import { useApp, useWords } from '../../base/context.ts';
+import { useApp, useShell } from '../../base/context.ts';
 
 export function Live() {
-  const words = useWords();
-  const text = useApp(useShallow((state) => liveText(words, state)));
+  const { words, own } = useShell();
+  const text = useApp(
+    useShallow((state) => (own?.caption(state, []) ? '' : liveText(words, state))),
+  );
   return <output className="sr-only">{text}</output>;
 }
 

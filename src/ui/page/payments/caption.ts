@@ -35,7 +35,10 @@ function networkText({ words, says, scenario }: Speech, slice: Slice): string | 
     hosts: scenario.services[service]!.hosts,
   }));
   const side = groups.find(({ hosts }) => switches.every((host) => hosts.includes(host)));
-  if (!side) return null;
+  if (!side) {
+    const decides = groups.some(({ copies, of }) => copies * 2 > of);
+    return decides ? says.caption.parted : says.caption.noMajority;
+  }
   const apart = banks.filter(({ hosts }) => !hosts.some((host) => side.hosts.includes(host)));
   if (apart.length > 0)
     return apart.length === 1 ? says.caption.cutOff(apart[0]!) : says.caption.severalCutOff;

@@ -2,11 +2,11 @@
 import { useShallow } from 'zustand/shallow';
 import { FLOWS, setupOf } from '../../../store/run/payment-settings.ts';
 import type { Flow } from '../../../store/run/payment-settings.ts';
-import { placeName } from '../../../words/names.ts';
 import { useActions, useApp, useShell } from '../../base/context.ts';
 import { ToolIcon, TrackIcon } from '../../base/icons/icons.tsx';
 import type { OwnPage } from '../../base/own-page.ts';
 import { useFollowed, usePayments, useShownPhone, useSpeech } from '../../base/payments.ts';
+import { bystandersText } from '../../told/payment-text.ts';
 import { PayActs } from './acts.tsx';
 import { verdictOf } from './books.tsx';
 import { chooseFlow } from './flow-choice.tsx';
@@ -48,10 +48,11 @@ function Choice({ label }: { readonly label: string }) {
 function Phones() {
   const speech = useSpeech();
   const payment = useFollowed();
+  const isOnItsWay = useApp(({ replaying }) => replaying === 'blank');
   return (
     speech && (
       <div className="paying-lane">
-        <Slip speech={speech} payment={payment} />
+        {!isOnItsWay && <Slip speech={speech} payment={payment} />}
         <Breaker speech={speech} />
       </div>
     )
@@ -63,13 +64,12 @@ function End({ named }: { readonly named: boolean }) {
   const seen = usePayments();
   const { openPanel } = useActions();
   if (!speech || !seen) return null;
-  const { words, says } = speech;
+  const { says } = speech;
   const { kind, text } = verdictOf(says, seen.money);
-  const { bystanders } = seen.tally;
   return (
     <button
       type="button"
-      className="lane-end"
+      className="lane-end paying-end"
       data-verdict={kind}
       onClick={() => openPanel('payments')}
     >
@@ -77,10 +77,7 @@ function End({ named }: { readonly named: boolean }) {
       <span>
         {named && <Name />} <span className="lane-sentence">{says.board.lane(seen.tally)}</span>
         <small>
-          {bystanders !== null &&
-            bystanders.asked > 0 &&
-            says.board.bystanders({ ...bystanders, bank: placeName(words, bystanders.bank) })}{' '}
-          {text}
+          {bystandersText(speech, seen.tally)} {text}
         </small>
       </span>
       <ToolIcon kind="onward" />

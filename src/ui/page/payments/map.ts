@@ -1,5 +1,5 @@
 /** Signs of banks show an account, those of the switch what is unfinished; calls say what they ask for. */
-import type { BankSeen, PaymentsSeen, Scenario } from '../../../engine/index.ts';
+import type { BankSeen, Scenario } from '../../../engine/index.ts';
 import { mainService } from '../../../store/run/groups.ts';
 import type { FlightFrame } from '../../../store/state/app.ts';
 import type { State } from '../../../store/state/state.ts';
@@ -19,8 +19,9 @@ const slotsIn = ({ services }: Scenario) =>
   );
 
 /** One machine's; of a machine that is both, the switch's. `short`: there is no room for a second line. */
-function signOf(speech: Speech, seen: PaymentsSeen, sign: SignModel, short: boolean): SignModel {
+function signOf(speech: Speech, slice: Slice, sign: SignModel, short: boolean): SignModel {
   const { words, says, scenario } = speech;
+  const seen = slice.payments!;
   const slots = slotsIn(scenario);
   const isSwitch = mainService(scenario).hosts.includes(sign.host);
   const bankAt = (service: string) => seen.banks.find((bank) => bank.service === service);
@@ -31,10 +32,16 @@ function signOf(speech: Speech, seen: PaymentsSeen, sign: SignModel, short: bool
   const bank = bankAt(slots[slot]!.service);
   const number = seen.signs[slot] ?? null;
   const value = number === null ? '—' : (bank ? rupees : count)(number);
-  const line = bank ? bankLine(speech, bank) : says.map.open;
+  const line = bank ? bankLine(speech, bank) : switchLine(speech, slice, sign.host);
   const { room: _, ...rest } = sign;
   const name = bank ? sign.name : placeName(words, sign.host);
-  const next = { ...rest, name, value, stale: false, ...(!bank && { shortName: says.switch }) };
+  const next = {
+    ...rest,
+    name,
+    value,
+    stale: false,
+    ...(!bank && { shortName: short ? says.switch : name }),
+  };
   const told = `${value}, ${line}`;
   // Whoever speaks to the page says what they see.
   const isShort = short && !bank;
@@ -48,17 +55,24 @@ function signOf(speech: Speech, seen: PaymentsSeen, sign: SignModel, short: bool
 /** A short sign of the switch keeps its size, whatever the count. */
 const ROOM = '0'.repeat(7);
 
+/** From here on what waits at a machine of the switch is more than a busy evening's. */
+const SWAMPED = 24;
+
+function switchLine({ says, scenario }: Speech, { meters }: Slice, host: string): string {
+  const waiting = meters.queues[scenario.hosts.findIndex(({ id }) => id === host)] ?? 0;
+  return waiting >= SWAMPED ? says.map.swamped : says.map.open;
+}
+
 function bankLine(speech: Speech, { calls, account }: BankSeen): string {
   const { map } = speech.says;
   return calls > 0 ? map.calls({ n: calls }) : map.account({ name: ownerOf(speech, account) });
 }
 
 export function mapOf(speech: Speech, model: MapModel, slice: Slice, short: boolean): MapModel {
-  const seen = slice.payments;
-  if (!seen) return model;
+  if (!slice.payments) return model;
   const signs = model.signs.map((sign) => {
-    if (!sign.copies) return signOf(speech, seen, sign, short);
-    const copies = sign.copies.map((copy) => signOf(speech, seen, copy, short));
+    if (!sign.copies) return signOf(speech, slice, sign, short);
+    const copies = sign.copies.map((copy) => signOf(speech, slice, copy, short));
     const [gathered] = citySigns(speech.words, copies, {
       [sign.host]: copies.map(({ host }) => host),
     });

@@ -1,11 +1,11 @@
 /** One phone, and under it the way of its payment. The thick frame holds what its owner can know. */
 import { useShallow } from 'zustand/shallow';
 import type { Followed } from '../../../engine/index.ts';
-import { personInitial, personName } from '../../../words/names.ts';
+import { personInitial, personName, placeName } from '../../../words/names.ts';
 import { useApp, useShell, useWords } from '../../base/context.ts';
 import { Mark } from '../../base/icons/icons.tsx';
 import { useFollowed, usePayments, useShownPhone, useSpeech } from '../../base/payments.ts';
-import { payingOf, slipOf, stationsOf } from '../../told/payment-text.ts';
+import { bystandersText, payingOf, slipOf, stationsOf } from '../../told/payment-text.ts';
 import type { Speech } from '../../told/payment-text.ts';
 import { whereIs } from '../../told/where.ts';
 import { PayActs } from './acts.tsx';
@@ -90,12 +90,15 @@ export function Slip({ speech, payment }: Shown) {
 
 /** Of the banks' circuit breakers the one that lets least through. */
 export function Breaker({ speech }: { readonly speech: Speech }) {
-  const states = usePayments()?.banks.map(({ breaker }) => breaker) ?? [];
-  const state = (['open', 'half-open', 'closed'] as const).find((one) => states.includes(one));
+  // Of several alike, that of the bank with most unanswered calls.
+  const banks = usePayments()?.banks.toSorted((a, b) => b.calls - a.calls) ?? [];
+  const [worst] = (['open', 'half-open', 'closed'] as const).flatMap((state) =>
+    banks.filter(({ breaker }) => breaker === state),
+  );
   return (
-    state && (
-      <span className="our-note" data-breaker={state}>
-        {speech.says.breaker.note[state]}
+    worst?.breaker && (
+      <span className="our-note" data-breaker={worst.breaker}>
+        {speech.says.breaker.note[worst.breaker]({ bank: placeName(speech.words, worst.service) })}
       </span>
     )
   );
@@ -103,12 +106,16 @@ export function Breaker({ speech }: { readonly speech: Speech }) {
 
 function Way({ speech, payment }: Shown) {
   const now = useNow();
+  const seen = usePayments();
+  // Among a crowd, and without a payment of its own to follow: how those fare who need nothing of the silent bank.
+  const others = payment || !seen ? null : bystandersText(speech, seen.tally);
   return (
     <section className="way" aria-label={speech.says.way.title}>
       <span className="way-title" aria-hidden="true">
         {speech.says.way.title}
       </span>
-      <ol>
+      {others && <p className="way-others">{others}</p>}
+      <ol hidden={others !== null}>
         {stationsOf(speech, payment, now).map(({ name, text, mark }, index) => (
           <li key={index}>
             <span className="way-mark">{mark && <Mark kind={mark} />}</span>

@@ -61,6 +61,7 @@ export function show({ app, screen }: Led, one: Try): void {
       app,
       due.map(({ deed }) => deed),
     );
+    if (due.at(-1)?.holds && screen.getState().room) actions.play(false);
   };
   const begin = (): void => {
     isThere = true;
@@ -71,7 +72,7 @@ export function show({ app, screen }: Led, one: Try): void {
   };
   const goTo = (time: number): void => {
     actions.look(time);
-    actions.play(true);
+    if (!steps.some(({ after, holds }) => holds && from + after === time)) actions.play(true);
   };
   const hear = (now: State, before: State): void => {
     const isLeft =

@@ -56,7 +56,7 @@ const written = (it: KeptEn) => ({
     check: (p: { name: string }) => `${p.name}’s ${it.nouns.check}`,
     add: (p: { name: string; amount: number }) => `${p.name}’s ${it.named('add', p.amount)}`,
     write: (p: { name: string; amount: number }) => `${p.name}’s ${it.named('write', p.amount)}`,
-    crowd: `the ${it.people.toLowerCase()}’s requests`,
+    crowd: it === money ? 'the customers’ requests' : 'the people’s requests',
     noOp: 'the first entry of its term',
     brought: 'what a copy had under the old rule',
     initial: it === money ? 'the opening balance' : 'what was there at the start',
