@@ -44,5 +44,3 @@ export class Deeds {
     lost.act();
   }
 }
-
-export { wishOf } from '../../engine/index.ts';

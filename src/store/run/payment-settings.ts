@@ -4,7 +4,7 @@ import type { Scenario } from '../../engine/index.ts';
 import type { Change } from '../state/state.ts';
 import { lookedAt } from './looked.ts';
 
-export { bankOf } from '../../engine/index.ts';
+export { bankOf, wishOf } from '../../engine/index.ts';
 
 export const FLOWS = ['payments', 'saga', 'two-phase'] as const;
 export type Flow = (typeof FLOWS)[number];

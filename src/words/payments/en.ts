@@ -39,7 +39,7 @@ export const en = {
   breaker: {
     states: { closed: 'closed', open: 'open', 'half-open': 'half-open' },
     note: {
-      closed: (_: Bank) => 'Circuit breaker closed: all is let in',
+      closed: (() => 'Circuit breaker closed: all is let in') as (p: Bank) => string,
       open: (p: Bank) => `Circuit breaker open: none for ${p.bank}`,
       'half-open': (p: Bank) => `Circuit breaker half-open: one trial, ${p.bank}`,
     },
