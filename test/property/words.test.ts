@@ -168,6 +168,20 @@ const PARAMETERS = {
   meera: 4700,
   divya: 5300,
   took: MICROS,
+  median: MICROS,
+  walletAsked: 4,
+  walletPaid: 3,
+  cardAsked: 4,
+  cardPaid: 3,
+  neftAsked: 4,
+  neftPaid: 3,
+  wallets: 50,
+  belowZero: 2,
+  owed: 100,
+  forgotten: 200,
+  neverTaken: 200,
+  shopLacks: 300,
+  waited: MICROS,
 };
 
 type Leaf = string | ((parameters: typeof PARAMETERS) => string);

@@ -47,7 +47,7 @@ export const en = {
     // What only we know.
     unheard: 'the bank hasn’t heard yet',
     taken: 'the bank has taken it',
-    shopLacks: 'declined later: the shop’s loss',
+    shopLacks: 'declined: the shop’s loss',
     inCity: 'waits in its city',
     queued: 'waits for the batch',
     paidAt: (p: { at: number }) => `paid at ${moment(p.at)}`,
@@ -63,14 +63,14 @@ export const en = {
     overwritten: (p: Amount) => `${rupees(p.amount)} may be forgotten.`,
     sum: (p: { told: number; covered: number }) =>
       `Told yes: ${rupees(p.told)}. Covered: ${rupees(p.covered)}.`,
-    approved: 'Told yes',
+    approved: 'Told yes, in all',
     conflicts: 'Conflicts',
     open: 'See the list',
   },
   list: {
     title: 'The list of conflicts',
     lead: 'Each case in which what people were told and what the books say differ. We see all copies at once; the cities find out after the repair.',
-    none: 'No conflict so far. Cut the north off, and pay on both sides.',
+    none: 'No conflict so far. One needs a cut, and both sides paying more than there is.',
     heads: { what: 'Who, where, when', rupees: 'Rupees' },
     kinds: {
       'below-zero': 'Below zero: owed to the wallet',

@@ -4,7 +4,7 @@ import type { BillMessages } from './en.ts';
 
 export const hiLatn: BillMessages = {
   cities: { hyderabad: 'Hyderabad', chennai: 'Chennai' },
-  ways: { ask: 'Payment kisse', wallet: 'Wallet', card: 'Card', neft: 'NEFT' },
+  ways: { ask: 'Pay kaise', wallet: 'Wallet', card: 'Card', neft: 'NEFT' },
   rules: {
     ask: 'Wallet ka rule',
     cutOff: 'Network kate toh',
@@ -40,7 +40,7 @@ export const hiLatn: BillMessages = {
     withBatch: 'batch mein jayega',
     unheard: 'bank ko abhi pata nahi',
     taken: 'bank ne kaat liya',
-    shopLacks: 'baad mein mana: dukaan ka loss',
+    shopLacks: 'decline: dukaan ka loss',
     inCity: 'apne sheher mein ruka hai',
     queued: 'batch ka intezaar',
     paidAt: (p) => `${moment(p.at)} par pahuncha`,
@@ -55,14 +55,14 @@ export const hiLatn: BillMessages = {
     untold: (p) => `${rupees(p.amount)} kata, bataya nahi.`,
     overwritten: (p) => `${rupees(p.amount)} gayab ho sakta hai.`,
     sum: (p) => `Haan kaha: ${rupees(p.told)}. Khaaton se mila: ${rupees(p.covered)}.`,
-    approved: 'Haan mili',
+    approved: 'Kul haan',
     conflicts: 'Conflicts',
     open: 'List dekhiye',
   },
   list: {
     title: 'Conflicts ki list',
     lead: 'Har woh case jismein user ko kuch bataya gaya, aur khaata kuch aur kehta hai. Humein sab copies ek saath dikhti hain; sheheron ko repair ke baad pata chalta hai.',
-    none: 'Abhi koi conflict nahi. North ko kaatiye, aur dono taraf pay kijiye.',
+    none: 'Abhi koi conflict nahi. Woh tab hota hai jab line kati ho, aur dono taraf milakar balance se zyada pay ho.',
     heads: { what: 'Kaun, kahan, kab', rupees: 'Rupaye' },
     kinds: {
       'below-zero': 'Minus mein: wallet ka udhaar',

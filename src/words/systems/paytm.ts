@@ -43,14 +43,14 @@ const familyEn = (n: Numbers): string =>
 const familyHiLatn = (n: Numbers): string =>
   joined(
     `“Paid” dikha: 2 mein se ${n.paid} ko. Wallet mein ${rupees(n.had)} tha, ab ${rupees(n.left)} hai.`,
-    n.left < 0 && `Dono par ${rupees(-n.left)} ka udhaar hai.`,
+    n.left < 0 && `Ab inhein wallet ko ${rupees(-n.left)} lautane hain.`,
     n.neverTaken > 0 && `Dikhta sahi hai, par ${rupees(n.neverTaken)} kabhi kata hi nahi.`,
     n.paid < 2 && 'Minus mein na jaane ki keemat ek “nahi” hai.',
   );
 const familyHi = (n: Numbers): string =>
   joined(
     `पेमेंट हुआ: 2 में से ${n.paid} का। वॉलेट में ${rupees(n.had)} थे, अब ${rupees(n.left)} हैं।`,
-    n.left < 0 && `दोनों पर ${rupees(-n.left)} का उधार है।`,
+    n.left < 0 && `अब इन्हें वॉलेट को ${rupees(-n.left)} लौटाने हैं।`,
     n.neverTaken > 0 && `दिखता सही है, पर ${rupees(n.neverTaken)} कभी कटे ही नहीं।`,
     n.paid < 2 && 'माइनस में न जाने की क़ीमत एक “नहीं” है।',
   );
@@ -61,7 +61,7 @@ export const says: SystemWords<Numbers> = {
   en: {
     name: 'Wallet, card, NEFT',
     means:
-      'This wallet never says “try later”. It pays from what your city knows, and finds out afterwards. As the episode tells Paytm’s wallet: a simplified model, not affiliated.',
+      'This wallet never says “try later”. It pays from what your city knows, and finds out afterwards. A simplified model of a wallet like Paytm’s; not affiliated.',
     claims: claimsIn('en'),
     gallery: {
       about: 'Two cities pay from one wallet while the line is cut. Who gets the bill?',
@@ -72,7 +72,7 @@ export const says: SystemWords<Numbers> = {
           see: 'Kabir in Delhi and Divya in Bengaluru share ₹300.',
           turns: [
             'Both paid ₹200. Each city knows only its own payment.',
-            'Repaired: every sign now counts both payments.',
+            'Repaired: watch each sign learn of the other payment.',
           ],
           came: familyEn,
         },
@@ -81,7 +81,7 @@ export const says: SystemWords<Numbers> = {
           see: 'The wallet is one number now, and the later write replaces it.',
           turns: [
             'Both paid ₹200. Each side says ₹100.',
-            'Repaired: Kabir’s ₹100 is newer. Divya’s payment is gone.',
+            'Repaired: Kabir’s ₹100 is newer, so Divya’s payment vanishes.',
           ],
           came: familyEn,
         },
@@ -126,7 +126,7 @@ export const says: SystemWords<Numbers> = {
         },
         crowd: {
           title: 'Cut the north off for 30 s while 150 people pay',
-          see: 'Fifty wallets, each shared by two cities. Watch the bill grow.',
+          see: 'Fifty wallets, each shared by two cities. The bill comes after the repair.',
           turns: ['Repaired: now the cities find out.'],
         },
       },
@@ -167,7 +167,7 @@ export const says: SystemWords<Numbers> = {
   'hi-Latn': {
     name: 'Wallet, card, NEFT',
     means:
-      'Yeh wallet kabhi “baad mein try kijiye” nahi kehta. Aapke sheher ko jitna pata hai, usi par payment kar deta hai; hisaab baad mein. Episode wale Paytm wallet ka aasaan model; Paytm se koi sambandh nahi.',
+      'Yeh wallet kabhi “baad mein try kijiye” nahi kehta. Aapke sheher ko jitna pata hai, usi par payment kar deta hai; hisaab baad mein. Paytm jaise wallet ka aasaan model; Paytm se koi sambandh nahi.',
     claims: claimsIn('hi-Latn'),
     gallery: {
       about: 'Line kati hai, aur do sheher ek hi wallet se pay karte hain. Bill kiske naam?',
@@ -178,16 +178,16 @@ export const says: SystemWords<Numbers> = {
           see: 'Delhi mein Kabir, Bengaluru mein Divya. Wallet ek, usmein ₹300.',
           turns: [
             'Dono ne ₹200 diye. Har sheher ko sirf apna payment pata hai.',
-            'Repair hua: ab har board par dono payments gine gaye.',
+            'Repair hua: dekhiye, har board ko doosre payment ka pata chalega.',
           ],
           came: familyHiLatn,
         },
         'later-wins': {
-          title: 'Wahi, agar ghadi ke hisaab se naya jeete',
+          title: 'Wahi cut, par ab baad wala write jeetta hai',
           see: 'Ab wallet sirf ek number hai, aur baad wala write usko badal deta hai.',
           turns: [
             'Dono ne ₹200 diye. Dono taraf ₹100 dikhta hai.',
-            'Repair hua: Kabir ka ₹100 naya hai. Divya ka payment gayab.',
+            'Repair hua: Kabir ka ₹100 naya hai, toh Divya ka payment gayab hoga.',
           ],
           came: familyHiLatn,
         },
@@ -232,7 +232,7 @@ export const says: SystemWords<Numbers> = {
         },
         crowd: {
           title: '150 customers, aur north 30 s ke liye alag',
-          see: 'Pachaas wallets, har ek do sheheron ka. Bill badhta dekhiye.',
+          see: 'Pachaas wallets, har ek do sheheron ka. Bill repair ke baad aayega.',
           turns: ['Repair hua: ab sheheron ko pata chalta hai.'],
         },
       },
@@ -253,19 +253,19 @@ export const says: SystemWords<Numbers> = {
           run: (n) =>
             n.median === 0
               ? 'Abhi koi payment nahi hua.'
-              : `Aadhe ${duration(n.median)} tak mein hue; jawab aaya: ${count(n.asked)} mein se ${count(n.answered)}. Yahan na app hai, na dukaan ka system.`,
+              : `Aadhe payments ${duration(n.median)} ke andar hue; jawab aaya: ${count(n.asked)} mein se ${count(n.answered)}. Yahan na app hai, na dukaan ka system.`,
         },
         {
           episode: '0.01 % payments mein conflict hota hai.',
           run: (n) =>
-            `Minus mein wallets: ${count(n.wallets)} mein se ${count(n.belowZero)}. Yahan har wallet do sheheron ka hai, aur cut run ka bada hissa leta hai.`,
+            `Minus mein wallets: ${count(n.wallets)} mein se ${count(n.belowZero)}. Yahan har wallet do sheheron ka hai, aur line kaafi der kati rehti hai.`,
         },
         {
           episode: 'Balance alag ho, toh sabse naya timestamp faisla karta hai.',
           run: (n) =>
             n.forgotten > 0
               ? `Isse ${rupees(n.forgotten)} ke payments gayab hue. Profile photo ke liye yeh theek hai, rakam ke liye galat.`
-              : 'Yahan koi payment gayab nahi hua. “Naya jeete” chunkar cable kaatiye: rakam ko winner nahi chahiye.',
+              : 'Yahan koi payment gayab nahi hua. “Naya jeete” chunkar cable kaatiye, aur dekhiye: payments jode jaate hain, chune nahi.',
         },
       ],
     },
@@ -273,7 +273,7 @@ export const says: SystemWords<Numbers> = {
   hi: {
     name: 'वॉलेट, कार्ड, NEFT',
     means:
-      'यह वॉलेट कभी “बाद में आइए” नहीं कहता। आपके शहर को जितना पता है, उसी पर पेमेंट कर देता है; हिसाब बाद में। एपिसोड वाले Paytm वॉलेट का आसान मॉडल; Paytm से कोई संबंध नहीं।',
+      'यह वॉलेट कभी “बाद में आइए” नहीं कहता। आपके शहर को जितना पता है, उसी पर पेमेंट कर देता है; हिसाब बाद में। Paytm जैसे वॉलेट का आसान मॉडल; Paytm से कोई संबंध नहीं।',
     claims: claimsIn('hi'),
     gallery: {
       about: 'लाइन कटी है, और दो शहर एक ही वॉलेट से पेमेंट करते हैं। बिल किसके नाम?',
@@ -284,16 +284,16 @@ export const says: SystemWords<Numbers> = {
           see: 'दिल्ली में कबीर, बेंगलुरु में दिव्या। वॉलेट एक, उसमें ₹300।',
           turns: [
             'दोनों ने ₹200 दिए। हर शहर को सिर्फ़ अपना पेमेंट पता है।',
-            'केबल जुड़ीं: अब हर बोर्ड पर दोनों पेमेंट गिने गए।',
+            'केबल जुड़ीं: देखिए, हर बोर्ड को दूसरे पेमेंट का पता चलेगा।',
           ],
           came: familyHi,
         },
         'later-wins': {
-          title: 'वही, अगर घड़ी के हिसाब से नया जीते',
+          title: 'वही कट, पर अब बाद में लिखा नंबर जीतता है',
           see: 'अब वॉलेट सिर्फ़ एक नंबर है, और बाद में लिखा नंबर ही रहता है।',
           turns: [
             'दोनों ने ₹200 दिए। दोनों तरफ़ ₹100 दिखते हैं।',
-            'केबल जुड़ीं: कबीर के ₹100 नए हैं। दिव्या का पेमेंट ग़ायब।',
+            'केबल जुड़ीं: कबीर के ₹100 नए हैं, तो दिव्या का पेमेंट ग़ायब होगा।',
           ],
           came: familyHi,
         },
@@ -338,7 +338,7 @@ export const says: SystemWords<Numbers> = {
         },
         crowd: {
           title: '150 ग्राहक, और नॉर्थ 30 सेकंड के लिए अलग',
-          see: 'पचास वॉलेट, हर एक दो शहरों का। बिल बढ़ता देखिए।',
+          see: 'पचास वॉलेट, हर एक दो शहरों का। बिल केबल जुड़ने के बाद आएगा।',
           turns: ['केबल जुड़ीं: अब शहरों को पता चलता है।'],
         },
       },
@@ -359,19 +359,19 @@ export const says: SystemWords<Numbers> = {
           run: (n) =>
             n.median === 0
               ? 'अभी कोई पेमेंट नहीं हुआ।'
-              : `आधे ${duration(n.median)} तक में हुए; जवाब आया: ${count(n.asked)} में से ${count(n.answered)}। यहाँ न ऐप है, न दुकान का सिस्टम।`,
+              : `आधे पेमेंट ${duration(n.median)} के अंदर हुए; जवाब आया: ${count(n.asked)} में से ${count(n.answered)}। यहाँ न ऐप है, न दुकान का सिस्टम।`,
         },
         {
           episode: '0.01 % पेमेंट में टकराव होता है।',
           run: (n) =>
-            `माइनस में वॉलेट: ${count(n.wallets)} में से ${count(n.belowZero)}। यहाँ हर वॉलेट दो शहरों का है, और कट रन का बड़ा हिस्सा लेता है।`,
+            `माइनस में वॉलेट: ${count(n.wallets)} में से ${count(n.belowZero)}। यहाँ हर वॉलेट दो शहरों का है, और लाइन काफ़ी देर कटी रहती है।`,
         },
         {
           episode: 'बैलेंस अलग हों, तो सबसे नया टाइमस्टैम्प फ़ैसला करता है।',
           run: (n) =>
             n.forgotten > 0
               ? `इससे ${rupees(n.forgotten)} के पेमेंट ग़ायब हुए। प्रोफ़ाइल फ़ोटो के लिए यह ठीक है, रक़म के लिए ग़लत।`
-              : 'यहाँ कोई पेमेंट ग़ायब नहीं हुआ। “नया जीते” चुनकर केबल काटिए: रक़म में किसी को जीतना नहीं होता।',
+              : 'यहाँ कोई पेमेंट ग़ायब नहीं हुआ। “नया जीते” चुनकर केबल काटिए, और देखिए: पेमेंट जोड़े जाते हैं, चुने नहीं।',
         },
       ],
     },

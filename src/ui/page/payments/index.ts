@@ -29,6 +29,8 @@ export async function paymentsPage(own: Messages, language: WordsLanguage): Prom
     Rule: FlowChoice,
     Phones: PayingPhone,
     Verdict: Books,
+    // No order of the switch's answers is judged: the evidence is the books.
+    panel: ({ panel }) => (panel === 'why' || panel === 'meter-story' ? 'payments' : null),
     caption: ({ scenario, slice }, cards) => captionOf({ words, says, scenario }, slice, cards),
     map: (model, { scenario, slice }, short) =>
       mapOf({ words, says, scenario }, model, slice, short),
