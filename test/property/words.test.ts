@@ -176,6 +176,7 @@ const PARAMETERS = {
   neftAsked: 4,
   neftPaid: 3,
   wallets: 50,
+  tried: 2,
   belowZero: 2,
   owed: 100,
   forgotten: 200,

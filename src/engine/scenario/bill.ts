@@ -72,16 +72,20 @@ function caseOf(one: OperationRecord, { booked, mayCome, every = Infinity }: Boo
   return isLate ? { kind: 'late', of, rupees: 0, paidAt: batch } : null;
 }
 
+/** An account that begins in debt has covered nothing of it, and is no conflict for that. */
+const floorOf = (first: number): number => Math.min(0, first);
+
 function belowZero({ asked, booked, first }: Book): Case | null {
   const taken = asked.filter(({ id }) => booked.get(id)?.fate === 'taken');
-  const short = sum(taken.map(amountOf)) - first;
+  const left = first - sum(taken.map(amountOf));
+  const short = floorOf(first) - left;
   if (short <= 0) return null;
   const lastOfEach = new Map(taken.map((one) => [one.replica, one]));
   const knew = [...lastOfEach.values()].map(
     ({ seen }) => new Set(seen && ledgerOf(seen).entries.map(({ id }) => id)),
   );
   const of = taken.filter(({ id }) => knew.some((ids) => !ids.has(id)));
-  return { kind: 'below-zero', of, rupees: short, from: sum(of.map(amountOf)) - short };
+  return { kind: 'below-zero', of, rupees: short, from: left + sum(of.map(amountOf)) };
 }
 
 /** Conflicts by kind, and of one kind by their first payment. `books`: of these accounts alone. */
@@ -105,7 +109,7 @@ export function billOf(run: Kept, books: readonly Book[] = booksIn(run)): Bill {
   return {
     conflicts: conflicts.sort((a, b) => rank(a) - rank(b) || a.payments[0]!.at - b.payments[0]!.at),
     told: sum(answered.map(amountOf)),
-    covered: sum(books.map(({ first, balance }) => first - Math.max(0, balance))),
+    covered: sum(books.map(({ first, balance }) => first - Math.max(floorOf(first), balance))),
   };
 }
 

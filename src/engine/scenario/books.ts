@@ -9,6 +9,7 @@ import type { OperationRecord } from '../history/history.ts';
 import { wishOf } from '../model.ts';
 import type { Content, HeldVersion, Key, Micros, OperationId } from '../model.ts';
 import { kindsAmong } from './kinds.ts';
+import { isOnDisk } from './on-disk.ts';
 import type { Simulation } from './simulation.ts';
 
 const kindsOf = kindsAmong(KINDS);
@@ -46,16 +47,17 @@ export interface Book {
 
 export type Kept = Pick<Simulation, 'scenario' | 'history' | 'replicas'>;
 
-/** By service: what each copy that is up holds, by key; null of one that is down. */
+/** By service: each copy and what it holds, by key; nothing while it is down. */
 function copiesIn({ scenario, replicas }: Kept) {
   return new Map(
     Object.keys(scenario.services).map((id, index) => [
       id,
       replicas
         .filter(({ service }) => service === index)
-        .map(({ protocol, state }) =>
-          state ? new Map(protocol.versions(state).map((held) => [held.key, held])) : null,
-        ),
+        .map((replica) => {
+          const versions = replica.state ? replica.protocol.versions(replica.state) : [];
+          return { replica, held: new Map(versions.map((one) => [one.key, one])) };
+        }),
     ]),
   );
 }
@@ -98,7 +100,7 @@ export function booksIn(run: Kept): readonly Book[] {
     const kind = kinds.get(home)!(key);
     const first = scenario.services[home]!.initial[key]!;
     const all = copies.get(home)!;
-    const versions = all.flatMap((held) => held?.get(key) ?? []);
+    const versions = all.flatMap(({ held }) => held.get(key) ?? []);
     const content = agreed(versions, kind, kind.initial(first));
     return {
       way,
@@ -110,8 +112,8 @@ export function booksIn(run: Kept): readonly Book[] {
       // A terminal and an order book ask until they are answered.
       mayCome: (id) =>
         way !== 'wallet' ||
-        all.includes(null) ||
-        versions.some(({ value }) => ledgerOf(value).entries.some((entry) => entry.id === id)),
+        versions.some(({ value }) => ledgerOf(value).entries.some((entry) => entry.id === id)) ||
+        all.some(({ replica }) => isOnDisk(replica, key, id)),
       ...(kind.batches && { every: kind.batches.every }),
       asked,
     };

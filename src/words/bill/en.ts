@@ -70,7 +70,7 @@ export const en = {
   list: {
     title: 'The list of conflicts',
     lead: 'Each case in which what people were told and what the books say differ. We see all copies at once; the cities find out after the repair.',
-    none: 'No conflict so far. One needs a cut, and both sides paying more than there is.',
+    none: 'No conflict so far.',
     heads: { what: 'Who, where, when', rupees: 'Rupees' },
     kinds: {
       'below-zero': 'Below zero: owed to the wallet',

@@ -62,7 +62,7 @@ export const hiLatn: BillMessages = {
   list: {
     title: 'Conflicts ki list',
     lead: 'Har woh case jismein user ko kuch bataya gaya, aur khaata kuch aur kehta hai. Humein sab copies ek saath dikhti hain; sheheron ko repair ke baad pata chalta hai.',
-    none: 'Abhi koi conflict nahi. Woh tab hota hai jab line kati ho, aur dono taraf milakar balance se zyada pay ho.',
+    none: 'Abhi koi conflict nahi.',
     heads: { what: 'Kaun, kahan, kab', rupees: 'Rupaye' },
     kinds: {
       'below-zero': 'Minus mein: wallet ka udhaar',

@@ -19,9 +19,10 @@ interface Numbers {
   readonly belowZero: number;
   readonly owed: number;
   readonly forgotten: number;
-  /** Kabir's and Divya's wallet: rupees at first and now, payments told "paid", rupees never taken. */
+  /** Kabir's and Divya's wallet: rupees at first and now, payments tried and told "paid", rupees never taken. */
   readonly had: number;
   readonly left: number;
+  readonly tried: number;
   readonly paid: number;
   readonly neverTaken: number;
   /** Rupees of their card that the bank declined after the sale. */
@@ -35,24 +36,24 @@ const joined = (...sentences: readonly (string | false)[]): string =>
 
 const familyEn = (n: Numbers): string =>
   joined(
-    `Told “Paid”: ${n.paid} of 2. The wallet had ${rupees(n.had)} and now says ${rupees(n.left)}.`,
+    `Told “Paid”: ${n.paid} of ${n.tried}. The wallet had ${rupees(n.had)} and now says ${rupees(n.left)}.`,
     n.left < 0 && `They owe it ${rupees(-n.left)}.`,
     n.neverTaken > 0 && `It looks right, but ${rupees(n.neverTaken)} was never taken.`,
-    n.paid < 2 && 'The price of never falling below zero is a “no”.',
+    n.paid < n.tried && 'The price of never falling below zero is a “no”.',
   );
 const familyHiLatn = (n: Numbers): string =>
   joined(
-    `“Paid” dikha: 2 mein se ${n.paid} ko. Wallet mein ${rupees(n.had)} tha, ab ${rupees(n.left)} hai.`,
+    `“Paid” dikha: ${n.tried} mein se ${n.paid} ko. Wallet mein ${rupees(n.had)} tha, ab ${rupees(n.left)} hai.`,
     n.left < 0 && `Ab inhein wallet ko ${rupees(-n.left)} lautane hain.`,
     n.neverTaken > 0 && `Dikhta sahi hai, par ${rupees(n.neverTaken)} kabhi kata hi nahi.`,
-    n.paid < 2 && 'Minus mein na jaane ki keemat ek “nahi” hai.',
+    n.paid < n.tried && 'Minus mein na jaane ki keemat ek “nahi” hai.',
   );
 const familyHi = (n: Numbers): string =>
   joined(
-    `पेमेंट हुआ: 2 में से ${n.paid} का। वॉलेट में ${rupees(n.had)} थे, अब ${rupees(n.left)} हैं।`,
+    `पेमेंट हुआ: ${n.tried} में से ${n.paid} का। वॉलेट में ${rupees(n.had)} थे, अब ${rupees(n.left)} हैं।`,
     n.left < 0 && `अब इन्हें वॉलेट को ${rupees(-n.left)} लौटाने हैं।`,
     n.neverTaken > 0 && `दिखता सही है, पर ${rupees(n.neverTaken)} कभी कटे ही नहीं।`,
-    n.paid < 2 && 'माइनस में न जाने की क़ीमत एक “नहीं” है।',
+    n.paid < n.tried && 'माइनस में न जाने की क़ीमत एक “नहीं” है।',
   );
 
 const isCut = (n: Numbers): boolean => n.walletAsked + n.cardAsked + n.neftAsked > 0;

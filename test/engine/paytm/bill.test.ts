@@ -4,8 +4,8 @@ import type { Simulation } from '../../../src/engine/index.ts';
 import { billOf, rupeesOf } from '../../../src/engine/scenario/bill.ts';
 import { paytm } from '../../../src/engine/systems/paytm/scenario.ts';
 import { ms } from '../runs.ts';
-import { BALANCE, CALM, IS_PROOF, balancesOf, breaking, cards, neft } from './stories.ts';
-import { started, told, toldPaid, wallet } from './stories.ts';
+import { A_OFF, BALANCE, CALM, IS_PROOF, balancesOf, breaking, cards, neft } from './stories.ts';
+import { script, stageOf, started, told, toldPaid, wallet } from './stories.ts';
 
 const SETTLED = CALM + ms(15_000);
 
@@ -76,6 +76,49 @@ test('a wallet that is paid from in fair weather has no conflict', () => {
   run.runUntil(SETTLED);
   expect(billOf(run)).toEqual({ conflicts: [], told: toldPaid(run), covered: toldPaid(run) });
   expect(toldPaid(run)).toBeGreaterThan(BALANCE - 150);
+});
+
+function kindsAt(run: Simulation, at: number): string[] {
+  run.runUntil(ms(at));
+  return billOf(run).conflicts.map(({ kind }) => kind);
+}
+
+test('a crash hides no payment that is forgotten, and forgets none that is on the disk', () => {
+  const run = started(stageOf(wallet({})));
+  const { act, pay } = script(run);
+  act(100, { kind: 'cut', fibres: A_OFF });
+  pay(500, 'wallet-a', 100);
+  pay(600, 'wallet-b', 200);
+  act(1000, { kind: 'crash', host: 'a' });
+  act(2000, { kind: 'restart', host: 'a' });
+  act(2000, { kind: 'heal', fibres: A_OFF });
+  act(20_000, { kind: 'crash', host: 'a' });
+  expect([1500, 19_000, 21_000].map((at) => kindsAt(run, at))).toEqual([
+    ['waiting'],
+    ['forgotten'],
+    ['forgotten'],
+  ]);
+});
+
+test('a payment in a log is not forgotten while restarted copies have applied nothing', () => {
+  const run = started(stageOf(wallet({ join: 'merge' }, 'cp')));
+  const { act, pay, answers } = script(run);
+  pay(3000, 'wallet-b', 200);
+  for (const host of ['a', 'b', 'c']) {
+    act(4000, { kind: 'crash', host });
+    act(4100, { kind: 'restart', host });
+  }
+  expect(answers(3900)).toEqual(['ok']);
+  expect([4110, 10_000].map((at) => kindsAt(run, at))).toEqual([['waiting'], []]);
+});
+
+test('a wallet that begins in debt is no conflict', () => {
+  const { wallet: service } = wallet({ join: 'merge' });
+  const run = started(stageOf({ wallet: { ...service!, initial: { wallet: -100 } } }));
+  const { pay, answers } = script(run);
+  pay(100, 'wallet-a', 50);
+  expect(answers(1000)).toEqual(['insufficient']);
+  expect(billOf(run)).toEqual({ conflicts: [], told: 0, covered: 0 });
 });
 
 test('the episode: who paid what, where and when', () => {

@@ -52,7 +52,7 @@ describe('with rights', () => {
       runs,
     );
 
-  test('no wallet falls below zero', { timeout: LONG }, () => {
+  test('no wallet falls below zero, also with one switch to a majority', { timeout: LONG }, () => {
     expect(belowZero(ledger, IS_PROOF ? 10_000 : 25)).toBeNull();
   });
 

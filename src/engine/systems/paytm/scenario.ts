@@ -219,7 +219,7 @@ export const paytm: Scenario = {
   },
   invariants: [
     { name: 'converged', promisedIn: ['cp', 'ap', 'tunable'] },
-    { name: 'nothing-lost', promisedIn: ['cp', 'ap', 'tunable'] },
+    { name: 'nothing-lost', promisedIn: ['cp', 'shared-out'] },
     { name: 'not-below-zero', promisedIn: ['cp', 'shared-out'] },
   ],
 };

@@ -122,7 +122,8 @@ export function told(simulation: Simulation) {
     owed: rupeesOf(found('below-zero')),
     forgotten: rupeesOf(found('forgotten')),
     // Of Kabir and Divya.
-    had: IN_WALLET,
+    had: family?.first ?? IN_WALLET,
+    tried: family?.asked.length ?? 0,
     left: family?.balance ?? IN_WALLET,
     paid: family?.asked.filter(isPaid).length ?? 0,
     neverTaken: rupeesOf(found('forgotten', WALLET)),

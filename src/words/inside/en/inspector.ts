@@ -47,7 +47,8 @@ export const inspector = {
   follower: 'Follower',
   upTo: 'Up to',
   versions: 'Versions it keeps',
-  versionsMean: 'Of each record only the version with the newest clock. Data that can be joined is joined instead.',
+  versionsMean:
+    'Of each record only the version with the newest clock. Data that can be joined is joined instead.',
   record: 'Record',
   value: 'Value',
   writtenBy: 'Written by',

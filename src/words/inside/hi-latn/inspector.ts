@@ -46,7 +46,8 @@ export const inspector: InspectorWords = {
   follower: 'Follower',
   upTo: 'Kahan tak',
   versions: 'Iske paas ke versions',
-  versionsMean: 'Har record ka sirf woh version jo ghadi ke hisaab se sabse naya hai. Jo data jud sakta hai, woh joda jaata hai.',
+  versionsMean:
+    'Har record ka sirf woh version jo ghadi ke hisaab se sabse naya hai. Jo data jud sakta hai, woh joda jaata hai.',
   record: 'Record',
   value: 'Value',
   writtenBy: 'Kisne likha',
