@@ -36,6 +36,9 @@ test('the built-in scenarios are listed', async () => {
     ['india-dc-cut', 60_000],
     ['trains', 60_000],
     ['merging', 60_000],
+    ['upi', 120_000],
+    ['upi-evening', 300_000],
+    ['paytm', 90_000],
   ]);
   const { stdout } = await command(['simulate', '--list']);
   expect(stdout.split('\n').map((line) => line.split(/\s/)[0])).toEqual([
@@ -45,6 +48,9 @@ test('the built-in scenarios are listed', async () => {
     'india-dc-cut',
     'trains',
     'merging',
+    'upi',
+    'upi-evening',
+    'paytm',
     '',
   ]);
 });

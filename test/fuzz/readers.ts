@@ -102,8 +102,12 @@ const links: Reader = {
   answer: (text, dice) => answerOf(openFragment(text), dice),
 };
 
-/** The evening only adds a crowd to the small stage with banks. */
-const STAGES = BUILT_IN.filter(({ name }) => name !== 'upi-evening');
+/** The bound on work is one for small files. The evening only adds a crowd to `upi`; `paytm` keeps a few of its own. */
+const STAGES = BUILT_IN.filter(({ name }) => name !== 'upi-evening').map((stage) =>
+  stage.name === 'paytm'
+    ? { ...stage, clients: stage.clients.filter(({ workload }, i) => !workload || i % 30 === 0) }
+    : stage,
+);
 const FILES = [...STAGES, RICH, ...DRAWN, ...DRAWN.map(({ scenario }) => scenario)].map((file) =>
   JSON.stringify(file),
 );

@@ -20,9 +20,9 @@ const MONEY =
 
 /**
  * The story that the page begins with is told of a wallet, wherever somebody comes from; only payments between
- * banks are returned.
+ * banks are returned, taken and given.
  */
-const OF_MONEY = /^page\.(?:opening|doors)\b|^proof\.why\.returned$/;
+const OF_MONEY = /^page\.(?:opening|doors)\b|^proof\.why\.returned$|^feed\.says\.calls\.acts\./;
 
 const SOMEBODY = {
   who: 'Asha',

@@ -77,11 +77,11 @@ describe('sides are told by city', () => {
   test('one city off, and two that are off by themselves', () => {
     const five = ring(CITIES);
     expect(pageOf(five, ['mumbai-delhi', 'delhi-kolkata']).says).toBe(
-      'Delhi is cut off. Delhi has no majority, Mumbai, kolkata, chennai and Bengaluru go on.',
+      'Delhi is cut off. Delhi has no majority, Mumbai, kolkata, Chennai and Bengaluru go on.',
     );
     const three = ['mumbai-delhi', 'delhi-kolkata', 'kolkata-chennai'];
     expect(pageOf(five, three).says).toBe(
-      'Delhi and kolkata are cut off. Delhi and kolkata have no majority, Mumbai, chennai and Bengaluru go on.',
+      'Delhi and kolkata are cut off. Delhi and kolkata have no majority, Mumbai, Chennai and Bengaluru go on.',
     );
   });
 
@@ -169,9 +169,9 @@ describe('who votes decides', () => {
     const scenario = voters(['delhix', 'delhiy', 'mumbaix']);
     const { state, says } = pageOf(scenario, ['mumbai-delhi', 'delhi-kolkata']);
     expect(says).toMatch(
-      /^Mumbai, kolkata, chennai and Bengaluru are cut off\..* Delhi goes on\.$/,
+      /^Mumbai, kolkata, Chennai and Bengaluru are cut off\..* Delhi goes on\.$/,
     );
-    expect(liveText(en, state)).toMatch(/^Mumbai, kolkata, chennai and Bengaluru cut off\./);
+    expect(liveText(en, state)).toMatch(/^Mumbai, kolkata, Chennai and Bengaluru cut off\./);
     const { chips } = mapModel(en, state, [], false);
     expect(chips.map(({ copies, statement }) => [copies, statement?.full])).toEqual([
       ['2 of 3 votes', undefined],
