@@ -19,6 +19,11 @@ test('what seldom happens is held to its mean once there are a hundred runs', ()
   expect(borneOut(claim, Array<number>(100).fill(1)).holds).toBe(true);
 });
 
+/** Of a system with many long runs, those for every day; `prove` makes all. */
+const EVERY_DAY: Readonly<Record<string, readonly string[]>> = {
+  'upi-evening': ['cut', 'storm-breaker', 'two-phase', 'hasty'],
+};
+
 describe.each(SYSTEMS)('$scenario.name', (system) => {
   const { scenario, runs, claims, unmeasured } = system;
 
@@ -34,7 +39,10 @@ describe.each(SYSTEMS)('$scenario.name', (system) => {
     }
   });
 
-  test.each(Object.entries(runs))('%s shows what it claims', (name, variant) => {
+  const few = process.env['PROVE'] ? undefined : EVERY_DAY[scenario.name];
+  const variants = Object.entries(runs).filter(([name]) => few?.includes(name) ?? true);
+
+  test.each(variants)('%s shows what it claims', (name, variant) => {
     const run = { ...variant, seed: 7, engineRevision: ENGINE_REVISION };
     const simulation = createSimulation(run, { measured: !unmeasured });
     const about = claims
