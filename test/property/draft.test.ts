@@ -141,9 +141,6 @@ test('whatever goes or gets another name, no reference is left hanging', () => {
   );
 });
 
-/** Of a crowd the others are alike. */
-const SOME = 12;
-
 test('a bank under another name takes its customers’ addresses along', () => {
   const next = withServiceName(builtInDraft('upi-evening')!, 'bank-delhi', 'bank-noida');
   expect(problemsOf(next)).toEqual([]);
@@ -152,15 +149,17 @@ test('a bank under another name takes its customers’ addresses along', () => {
 
 test('another name changes nothing else: the draft still runs', () => {
   for (const scenario of SOUND) {
+    // The rest of its crowd is alike.
+    const most = scenario.name === 'paytm' ? 12 : Infinity;
     for (const what of ['site', 'fibre', 'host', 'client', 'cut'] as const) {
-      for (const { id } of scenario[LISTS[what]].slice(0, SOME)) {
+      for (const { id } of scenario[LISTS[what]].slice(0, most)) {
         const next = renamed(scenario, what, id, 'another-name');
         expect(problemsOf(next)).toEqual([]);
         expect(renamed(next, what, 'another-name', id)).toEqual(scenario);
       }
     }
     const service = Object.keys(scenario.services)[0]!;
-    for (const key of Object.keys(scenario.services[service]!.initial).slice(0, SOME)) {
+    for (const key of Object.keys(scenario.services[service]!.initial).slice(0, most)) {
       // An address keeps its bank.
       const name = key.replace(/[^:]*$/, 'purse');
       const next = withWalletName(scenario, service, key, name);

@@ -7,7 +7,6 @@ interface Amount {
 }
 
 export const en = {
-  cities: { hyderabad: 'Hyderabad', chennai: 'Chennai' },
   ways: { ask: 'Pay by', wallet: 'Wallet', card: 'Card', neft: 'NEFT' },
   rules: {
     ask: 'The wallet’s rule',

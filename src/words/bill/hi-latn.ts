@@ -3,7 +3,6 @@ import { count, moment, rupees } from '../format.ts';
 import type { BillMessages } from './en.ts';
 
 export const hiLatn: BillMessages = {
-  cities: { hyderabad: 'Hyderabad', chennai: 'Chennai' },
   ways: { ask: 'Pay kaise', wallet: 'Wallet', card: 'Card', neft: 'NEFT' },
   rules: {
     ask: 'Wallet ka rule',

@@ -3,7 +3,6 @@ import { count, moment, rupees } from '../format.ts';
 import type { BillMessages } from './en.ts';
 
 export const hi: BillMessages = {
-  cities: { hyderabad: 'हैदराबाद', chennai: 'चेन्नई' },
   ways: { ask: 'पेमेंट किससे', wallet: 'वॉलेट', card: 'कार्ड', neft: 'NEFT' },
   rules: {
     ask: 'वॉलेट का नियम',

@@ -1,7 +1,6 @@
 /** The five cities, their cables and their people on the built-in stage. */
 import type { Messages } from '../en.ts';
 import type { Partly } from '../kept/page/partly.ts';
-import type { BillMessages } from './en.ts';
 
 type Table = Readonly<Record<string, string>>;
 
@@ -19,9 +18,10 @@ const underEachId = (names: Table): Table =>
     ['kabir', 'divya'].flatMap((id) => ['card', 'neft'].map((way) => [`${id}-${way}`, names[id]!])),
   );
 
-export function namesBy({ cities }: BillMessages, known: Messages): Partly<Messages> {
-  const places: Table = { ...known.places, ...cities };
-  const groups: Table = { ...cities, bengaluru: known.places.bengaluru };
+export function namesBy(known: Messages): Partly<Messages> {
+  const { places } = known;
+  const { hyderabad, chennai, bengaluru } = places;
+  const groups: Table = { hyderabad, chennai, bengaluru };
   const cuts: Table = {
     'mumbai-alone': known.places.mumbai,
     'all-apart': known.cuts['each-alone'],
@@ -30,7 +30,6 @@ export function namesBy({ cities }: BillMessages, known: Messages): Partly<Messa
     CABLES.map(([a, b]) => [`${a}-${b}`, `${places[a]}-${places[b]}`]),
   );
   return {
-    places,
     people: underEachId(known.people),
     initials: underEachId(known.initials),
     fibres,

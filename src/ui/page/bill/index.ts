@@ -61,7 +61,7 @@ export async function billPage(own: Messages, language: WordsLanguage): Promise<
   const onlyLeft: Messages['outcome']['onlyLeft'] = (told) =>
     told.asked <= told.left ? says.phone.beyondLimit : own.outcome.onlyLeft(told);
   return {
-    words: withThose(withThose(own, namesBy(says, own)), { outcome: { onlyLeft } }),
+    words: withThose(withThose(own, namesBy(own)), { outcome: { onlyLeft } }),
     Rule: WayChoice,
     Phones: WayPhones,
     Verdict: Board,
