@@ -69,6 +69,9 @@ export interface Content {
   readonly is?: Json;
 }
 
+/** Whether its number is all there is in it. Such a one is copied without a spread, which is many times slower. */
+export const isBare = (content: Content): boolean => content.is === undefined && !('id' in content);
+
 /** What a key holds. */
 export interface Value extends Content {
   readonly id: VersionId;

@@ -15,9 +15,9 @@ test('evidence is kept against the latest dead; of the others it is known that t
   const versions = Array.from({ length: 1200 }, (_, at) => operationId(at < 100 ? at % 2 : 2, at));
   const dead = { epoch: 3, failed: false, next: null, fOp: 0, proof: NO_PROOF };
   const epochs = () => versions.map((version) => graves.find(version)?.epoch);
-  versions.slice(0, 600).forEach((version) => graves.bury(version, dead));
+  versions.slice(0, 600).forEach((version) => graves.bury({ ...dead, version }, false));
   expect(epochs()).toEqual(versions.map((_, at) => (at < 600 ? 3 : undefined)));
-  versions.slice(600).forEach((version) => graves.bury(version, dead));
+  versions.slice(600).forEach((version) => graves.bury({ ...dead, version }, false));
   const kept = epochs().indexOf(3);
   expect(kept).toBeGreaterThan(400);
   expect(epochs()).toEqual(versions.map((_, at) => (at < kept ? LONG_AGO : 3)));

@@ -8,6 +8,7 @@ import type { ClientId, OperationId, VersionId } from '../model.ts';
 import type { Cluster } from './zones.ts';
 
 export interface Dead {
+  readonly version: VersionId;
   /** A checker that forgets begins a new epoch: an older epoch's deaths count no more. */
   readonly epoch: number;
   readonly failed: boolean;
@@ -37,7 +38,6 @@ export const NO_PROOF: ProofOfDeath = {
 };
 /** The epoch of those of whom nothing else is known. */
 export const LONG_AGO = -1;
-const DIED_LONG_AGO: Dead = { epoch: LONG_AGO, failed: false, next: null, fOp: 0, proof: NO_PROOF };
 
 const ROW = 128;
 const ROWS = 4;
@@ -51,40 +51,43 @@ export const shownBy = ({ version, fOp, fByRead }: Cluster): ProofOfDeath => ({
 });
 
 export class Graveyard {
-  private young = new Map<VersionId, Dead>();
+  /** In the order of their deaths. Many are buried and few looked for: a list costs less than a map. */
+  private young: Dead[] = [];
   /** Full rows are never written again, so that clones share them. */
-  private rows: readonly ReadonlyMap<VersionId, Dead>[] = [];
-  /** Per client the last of its versions whose evidence was given up. */
-  private last = new Map<ClientId, VersionId>();
+  private rows: readonly (readonly Dead[])[] = [];
+  /** Per client the last of its versions whose evidence was given up. Replaced, never changed. */
+  private last: ReadonlyMap<ClientId, VersionId> = new Map();
 
-  bury(version: VersionId, dead: Dead): void {
-    this.young.set(version, dead);
-    if (this.young.size < ROW) return;
+  /** `again`: it may have been buried before, and was found to be there all the same. */
+  bury(dead: Dead, again: boolean): void {
+    const place = again ? this.young.findIndex(({ version }) => version === dead.version) : -1;
+    this.young[place < 0 ? this.young.length : place] = dead;
+    if (this.young.length < ROW) return;
     this.rows = [...this.rows, this.young];
-    this.young = new Map();
+    this.young = [];
     if (this.rows.length <= ROWS) return;
-    for (const old of this.rows[0]!.keys()) {
-      this.last.set(clientOf(old), Math.max(old, this.last.get(clientOf(old)) ?? 0));
+    const last = new Map(this.last);
+    for (const { version } of this.rows[0]!) {
+      last.set(clientOf(version), Math.max(version, last.get(clientOf(version)) ?? 0));
     }
+    this.last = last;
     this.rows = this.rows.slice(1);
   }
 
   find(version: VersionId): Dead | undefined {
-    const young = this.young.get(version);
-    if (young) return young;
-    for (let i = this.rows.length - 1; i >= 0; i--) {
-      const dead = this.rows[i]!.get(version);
+    for (let i = this.rows.length; i >= 0; i--) {
+      const dead = (this.rows[i] ?? this.young).findLast((each) => each.version === version);
       if (dead) return dead;
     }
-    const last = this.last.get(clientOf(version));
-    return last !== undefined && version <= last ? DIED_LONG_AGO : undefined;
+    if (version > (this.last.get(clientOf(version)) ?? -Infinity)) return undefined;
+    return { version, epoch: LONG_AGO, failed: false, next: null, fOp: 0, proof: NO_PROOF };
   }
 
   clone(): Graveyard {
     const copy = new Graveyard();
-    copy.young = new Map(this.young);
+    copy.young = this.young.slice();
     copy.rows = this.rows;
-    copy.last = new Map(this.last);
+    copy.last = this.last;
     return copy;
   }
 }

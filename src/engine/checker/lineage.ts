@@ -12,7 +12,7 @@ import type { VersionId } from '../model.ts';
 /** What one version is to another. */
 export type Kinship = 'same' | 'ancestor' | 'descendant' | 'none';
 
-/** Replaced, never mutated, when a tree moves: clones share them. Points to itself where a tree starts. */
+/** Replaced when a tree moves: clones share them. Points to itself where a tree starts. */
 class Node {
   readonly version: VersionId;
   readonly depth: number;
@@ -20,6 +20,13 @@ class Node {
   readonly jump: Node;
   /** Where its tree starts. */
   readonly root: Node;
+  /**
+   * Where its line starts: the first child of a version carries the line on, so of two in one line the deeper
+   * descends from the other. Without forks all are in one. `isCarriedOn` is all that ever changes; set by
+   * another clone, it only makes a line end early.
+   */
+  readonly line: Node;
+  private isCarriedOn = false;
 
   constructor(version: VersionId, parent: Node | null) {
     this.version = version;
@@ -27,15 +34,19 @@ class Node {
     this.depth = parent ? parent.depth + 1 : 0;
     this.root = parent ? parent.root : this;
     this.jump = parent ? jumpFrom(parent) : this;
+    this.line = parent && !parent.isCarriedOn ? parent.line : this;
+    if (parent) parent.isCarriedOn = true;
   }
 
   /** Whether a node that is no less deep in the same tree descends from this one. */
   begot(later: Node): boolean {
     let node = later;
-    while (node.depth > this.depth) {
-      node = node.jump.depth >= this.depth ? node.jump : node.parent;
+    while (node.line !== this.line) {
+      if (node.line.depth <= this.depth) return false;
+      const { jump, parent } = node.line;
+      node = jump.depth >= this.depth ? jump : parent;
     }
-    return node === this;
+    return true;
   }
 }
 

@@ -260,8 +260,8 @@ export class RegisterChecker {
         // Buried, or whoever sees it next would seem to have it from nobody.
         const proof = shownBy(newer);
         const fOp = event.operation;
-        const dead = { epoch: this.epoch, failed: false, next: null, fOp, proof };
-        this.graves.bury(version, dead);
+        const dead = { version, epoch: this.epoch, failed: false, next: null, fOp, proof };
+        this.graves.bury(dead, true);
         return afterDeath(event, version, dead);
       }
       const inherited = unseen(version, BEFORE, 'unknown', null);
@@ -333,8 +333,10 @@ export class RegisterChecker {
     let second: Block | null = null;
     for (const block of this.blocks.values()) {
       if (block.f >= horizon) continue;
-      if (!first || block.s > first.s) [first, second] = [block, first];
-      else if (!second || block.s > second.s) second = block;
+      if (!first || block.s > first.s) {
+        second = first;
+        first = block;
+      } else if (!second || block.s > second.s) second = block;
     }
     for (const block of this.blocks.values()) {
       const killer = block === first ? second : first;
@@ -382,7 +384,7 @@ export class RegisterChecker {
     next: VersionId | null,
     proof: ProofOfDeath,
   ): void {
-    const { version, fOp } = cluster;
-    this.graves.bury(version, { epoch: this.epoch, failed, next, fOp, proof });
+    const { version, fOp, call } = cluster;
+    this.graves.bury({ version, epoch: this.epoch, failed, next, fOp, proof }, call === BEFORE);
   }
 }

@@ -3,7 +3,6 @@
  * guarantee it keeps the versions that a later read may not be older than: only the newest of those
  * that can be compared, so nearly always one.
  */
-import { ChunkedList } from '../history/chunked-list.ts';
 import type { VersionId } from '../model.ts';
 import type { Guarantee, SessionStatus, SessionViolation } from './verdict.ts';
 
@@ -12,6 +11,8 @@ export interface Floor {
   readonly version: VersionId;
   /** The write whose maker did so, where the session knows of it through that; null: its own deed. */
   readonly via: VersionId | null;
+  /** An earlier floor that cannot be compared with this one. */
+  readonly beside: Floor | undefined;
 }
 
 /** How one version stands to another: as old, older (and how we know), newer, or nobody can tell. */
@@ -26,8 +27,6 @@ export const GUARANTEES = [
   'writes-follow-reads',
 ] as const satisfies readonly Guarantee[];
 
-const NONE: readonly Floor[] = [];
-
 /** One guarantee towards one session: what binds it, and how its reads have stood so far. */
 export class Duty {
   checked = 0;
@@ -35,28 +34,27 @@ export class Duty {
   violations = 0;
   first: SessionViolation | null = null;
   readonly guarantee: Guarantee;
-  /** By key. The lists are replaced, never changed: clones share them. */
-  private floors: (readonly Floor[] | undefined)[] = [];
+  /** By key, the latest. They are replaced, never changed: clones share them. */
+  private floors: (Floor | undefined)[] = [];
 
   constructor(guarantee: Guarantee) {
     this.guarantee = guarantee;
   }
 
-  floorsOf(key: number): readonly Floor[] {
-    return this.floors[key] ?? NONE;
+  floorOf(key: number): Floor | undefined {
+    return this.floors[key];
   }
 
   /** Adds a floor unless one that is there makes it superfluous. True when it was news. */
   raise(key: number, version: VersionId, via: VersionId | null, ageOf: Ages): boolean {
-    const floors = this.floorsOf(key);
-    let newer = 0;
-    for (const floor of floors) {
+    const latest = this.floors[key];
+    let staying: Floor[] | undefined;
+    for (let floor = latest; floor; floor = floor.beside) {
       const age = ageOf(version, floor.version);
-      if (age === 'newer') newer++;
-      else if (age !== 'undecided') return false;
+      if (age === 'undecided') (staying ??= []).push(floor);
+      else if (age !== 'newer') return false;
     }
-    const floor = { version, via };
-    this.floors[key] = newer === floors.length ? [floor] : joined(floors, floor, ageOf);
+    this.floors[key] = { version, via, beside: staying?.reduceRight(linked, undefined) };
     return true;
   }
 
@@ -71,46 +69,41 @@ export class Duty {
   }
 }
 
-/** By itself: a function within `raise` would cost every call its context. */
-function joined(floors: readonly Floor[], floor: Floor, ageOf: Ages): readonly Floor[] {
-  return [...floors.filter(({ version }) => ageOf(floor.version, version) !== 'newer'), floor];
-}
+const linked = (beside: Floor | undefined, floor: Floor): Floor =>
+  floor.beside === beside ? floor : { version: floor.version, via: floor.via, beside };
 
 /**
  * Which versions a session has read and written, in order. Kept as numbers: as objects they would be a good
  * part of all that a long run holds on to, and that is what the garbage collector has to carry about.
  */
 class Deeds {
-  private versions = new ChunkedList<VersionId>();
-  /** Twice the number of the key, and one more for a write. */
-  private kinds = new ChunkedList<number>();
-
-  get length(): number {
-    return this.kinds.length;
-  }
+  length = 0;
+  /**
+   * Of each the version, then twice the number of its key and one more for a write. Clones share the array:
+   * it is only ever pushed to, and each trusts no more than its own length.
+   */
+  private numbers: number[] = [];
 
   push(key: number, version: VersionId, wrote: boolean): void {
-    this.versions.push(version);
-    this.kinds.push(2 * key + (wrote ? 1 : 0));
+    const end = 2 * this.length++;
+    if (this.numbers.length !== end) this.numbers = this.numbers.slice(0, end);
+    this.numbers.push(version, 2 * key + (wrote ? 1 : 0));
   }
 
   keyAt(index: number): number {
-    return this.kinds.at(index)! >> 1;
+    return this.numbers[2 * index + 1]! >> 1;
   }
 
   versionAt(index: number): VersionId {
-    return this.versions.at(index)!;
+    return this.numbers[2 * index]!;
   }
 
   isWrite(index: number): boolean {
-    return this.kinds.at(index)! % 2 === 1;
+    return (this.numbers[2 * index + 1]! & 1) === 1;
   }
 
   clone(): Deeds {
-    const copy = new Deeds();
-    copy.versions = this.versions.clone();
-    copy.kinds = this.kinds.clone();
-    return copy;
+    return Object.assign(new Deeds(), this);
   }
 }
 

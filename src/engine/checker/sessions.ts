@@ -149,7 +149,7 @@ export class SessionChecker {
     known[maker] = Math.max(known[maker] ?? 0, until);
   }
 
-  /** At most one violation of a guarantee per read: the first floor that it went behind. */
+  /** At most one violation of a guarantee per read: the earliest floor that it went behind. */
   private judge(
     duty: Duty,
     event: HistoryEvent,
@@ -157,22 +157,34 @@ export class SessionChecker {
     key: number,
     returned: VersionId,
   ): SessionViolation | null {
-    const floors = duty.floorsOf(key);
-    if (floors.length === 0) return null;
+    let floor = duty.floorOf(key);
+    if (!floor) return null;
     duty.checked++;
     let undecided = false;
-    for (const { version, via } of floors) {
-      const basis = this.ageOf(returned, version);
-      if (basis === 'values' || basis === 'versions') {
-        const { guarantee } = duty;
-        const { index, time, operation, service, key: name } = event;
-        const what = { guarantee, client, service, key: name, at: index, time, blame: operation };
-        return { ...what, returned, expected: version, via, basis };
-      }
+    let violation: SessionViolation | null = null;
+    for (; floor; floor = floor.beside) {
+      const { version: expected, via } = floor;
+      const basis = this.ageOf(returned, expected);
       undecided ||= basis === 'undecided';
+      if (basis !== 'values' && basis !== 'versions') continue;
+      const { guarantee } = duty;
+      const { index: at, time, operation: blame, service, key } = event;
+      violation = {
+        guarantee,
+        client,
+        service,
+        key,
+        at,
+        time,
+        blame,
+        returned,
+        expected,
+        via,
+        basis,
+      };
     }
-    if (undecided) duty.undecided++;
-    return null;
+    if (undecided && !violation) duty.undecided++;
+    return violation;
   }
 
   private readonly ageOf: Ages = (a, b) => {

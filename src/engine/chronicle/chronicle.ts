@@ -24,16 +24,6 @@ const FOLD_REACH = 16;
 const NOWHERE = -1;
 const NOTHING: readonly never[] = [];
 
-/** Something that happened, as the line that tells it keeps it. */
-interface Told {
-  readonly telling: Telling;
-  readonly happening: Happening;
-  /** The operations it names, as they were then. */
-  readonly operations: readonly OperationRecord[];
-  /** By name, the operation if a hand made it, else 0; empty where all of it is a crowd's. */
-  readonly hands: readonly OperationId[];
-}
-
 /**
  * A line while it may still grow. Crowds make it grow at nearly every event, so it is written in place;
  * the line that is read is made when somebody reads.
@@ -46,16 +36,16 @@ interface Entry {
   readonly slot: Slot;
   last: Micros;
   count: number;
-  /** The last time. */
-  told: Told;
+  readonly telling: Telling;
+  /** By name, the operation if a hand made it, else 0; empty where all of it is a crowd's. */
+  readonly hands: readonly OperationId[];
+  /** As it was the last time, and how many events the history had then. */
+  happening: Happening;
+  events: number;
+  /** Of an operation's own beginning or end. */
+  record: OperationRecord | undefined;
   all: readonly number[];
   line: ChronicleLine | null;
-}
-
-function lineOf(entry: Entry): ChronicleLine {
-  const { serial, first, last, count, slot, all, told } = entry;
-  const { happening, operations } = told;
-  return (entry.line ??= { serial, first, last, count, slot, happening, all, operations });
 }
 
 interface Attached {
@@ -100,7 +90,7 @@ export class Chronicle implements Observer {
 
   /** The newest lines, oldest first. */
   get lines(): readonly ChronicleLine[] {
-    return this.entries.slice(-CHRONICLE_LINES).map(lineOf);
+    return this.entries.slice(-CHRONICLE_LINES).map((entry) => (entry.line ??= this.lineOf(entry)));
   }
 
   noted(now: Micros, slot: Slot, note: { readonly kind: string }): void {
@@ -164,7 +154,7 @@ export class Chronicle implements Observer {
     const { foundViolations, foundLostWrites, reunitedAt } = measurer;
     if (foundViolations !== this.violations) {
       for (const violation of foundViolations.slice(this.violations.length)) {
-        const client = this.recordOf(violation.blame)?.client ?? -1;
+        const client = this.attached?.history.operation(violation.blame)?.client ?? -1;
         const slot = this.world.clientSlots[client] ?? NOWHERE;
         this.add(now, slot, { kind: 'contradiction', violation });
       }
@@ -184,15 +174,19 @@ export class Chronicle implements Observer {
 
   /** `record`: of the one operation it is about, for whoever has it at hand. */
   private add(now: Micros, actor: Slot, happening: Happening, record?: OperationRecord): void {
-    const told = this.toldOf(happening, record);
-    const { chorus, lists } = told.telling;
+    const telling = tellingOf(happening);
+    const { chorus, lists } = telling;
     const slot = chorus ? NOWHERE : actor;
     const listed = chorus ? [actor] : (lists?.(happening) ?? NOTHING);
-    const entry = this.repeated(now, slot, told);
+    const hands = record?.byHand === false ? NOTHING : this.handsIn(telling, happening);
+    const events = this.attached?.history.events ?? 0;
+    const entry = this.repeated(now, slot, telling, happening, hands, record);
     if (entry) {
       entry.last = now;
       entry.count++;
-      entry.told = told;
+      entry.happening = happening;
+      entry.events = events;
+      entry.record = record;
       entry.line = null;
       for (const one of listed) if (!entry.all.includes(one)) entry.all = [...entry.all, one];
       return;
@@ -206,7 +200,11 @@ export class Chronicle implements Observer {
       slot,
       last: now,
       count: 1,
-      told,
+      telling,
+      hands,
+      happening,
+      events,
+      record,
       all: listed,
       line: null,
     });
@@ -216,26 +214,31 @@ export class Chronicle implements Observer {
     }
   }
 
-  private toldOf(happening: Happening, record?: OperationRecord): Told {
-    const telling = tellingOf(happening);
-    const operations = record ? [record] : this.recordsOf(telling.names?.(happening) ?? NOTHING);
-    const hands = operations.some(isByHand) ? this.handsIn(telling, happening) : NOTHING;
-    return { telling, happening, operations, hands };
-  }
-
   private handsIn(telling: Telling, happening: Happening): readonly OperationId[] {
-    const names = telling.names?.(happening) ?? NOTHING;
-    return names.map((id) => (this.recordOf(id)?.byHand === true ? id : 0));
+    const history = this.attached?.history;
+    const names = telling.names?.(happening);
+    if (!history || !names?.some((id) => history.isByHand(id))) return NOTHING;
+    return names.map((id) => (history.isByHand(id) ? id : 0));
   }
 
   /** The line that this repeats, to be written; or null. */
-  private repeated(now: Micros, slot: Slot, told: Told): Entry | null {
+  private repeated(
+    now: Micros,
+    slot: Slot,
+    telling: Telling,
+    happening: Happening,
+    hands: readonly OperationId[],
+    record: OperationRecord | undefined,
+  ): Entry | null {
     const { entries } = this;
     const reach = FOLD_REACH * this.world.services.length;
     for (let i = entries.length - 1; i >= 0 && i >= entries.length - reach; i--) {
       const entry = entries[i]!;
-      if (entry.slot !== slot || !joins(entry, now, told)) continue;
-      if (now - entry.last > FOLD_WITHIN || !this.goesOn(told.happening)) return null;
+      if (entry.telling !== telling || entry.slot !== slot) continue;
+      if (telling.atOnce && entry.last !== now) continue;
+      if (hands !== entry.hands && String(hands) !== String(entry.hands)) continue;
+      if (telling.joins?.(entry.happening, happening, entry.record, record) === false) continue;
+      if (now - entry.last > FOLD_WITHIN || !this.goesOn(happening)) return null;
       return entry.pen === this.pen ? entry : (entries[i] = { ...entry, pen: this.pen });
     }
     return null;
@@ -253,26 +256,11 @@ export class Chronicle implements Observer {
     return history?.at(history.length - 1)?.byHand === false;
   }
 
-  private recordOf(id: OperationId): OperationRecord | undefined {
-    return id === 0 ? undefined : this.attached?.history.operation(id);
+  private lineOf(entry: Entry): ChronicleLine {
+    const { serial, first, last, count, slot, all, telling, happening, events } = entry;
+    const operations = [...new Set(telling.names?.(happening))].flatMap(
+      (id) => this.attached?.history.operationAt(id, events) ?? [],
+    );
+    return { serial, first, last, count, slot, happening, all, operations };
   }
-
-  private recordsOf(names: readonly OperationId[]): readonly OperationRecord[] {
-    if (names.length === 0) return NOTHING;
-    if (names.length === 1) {
-      const record = this.recordOf(names[0]!);
-      return record ? [record] : NOTHING;
-    }
-    return [...new Set(names)].flatMap((id) => this.recordOf(id) ?? []);
-  }
-}
-
-const isByHand = ({ byHand }: OperationRecord): boolean => byHand;
-
-/** Whether something that happens now at the place of a line is more of the same. */
-function joins({ told: before, last }: Entry, now: Micros, told: Told): boolean {
-  const { telling, happening, operations, hands } = told;
-  if (before.telling !== telling || (telling.atOnce && last !== now)) return false;
-  if (hands !== before.hands && String(hands) !== String(before.hands)) return false;
-  return telling.joins?.(before.happening, happening, before.operations, operations) ?? true;
 }

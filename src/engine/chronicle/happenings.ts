@@ -84,8 +84,8 @@ export interface ChronicleLine {
   readonly operations: readonly OperationRecord[];
 }
 
-/** The operations that a happening names, as they were then. */
-type Named = readonly OperationRecord[];
+/** The operation that began or ended, where that is what happened. */
+type Own = OperationRecord | undefined;
 
 /** How one kind of happening is told. */
 export interface Telling<H = Happening> {
@@ -93,7 +93,7 @@ export interface Telling<H = Happening> {
    * Whether a repeat at the same place joins the line of the one before; absent: always. What a hand
    * did is a story of its own, while the operations of a crowd are counted together.
    */
-  readonly joins?: (before: H, now: H, was: Named, is: Named) => boolean;
+  readonly joins?: (before: H, now: H, was: Own, is: Own) => boolean;
   /** The operations whose names the sentence needs; 0 and the initial version name none. */
   readonly names?: (happening: H) => readonly OperationId[];
   /** What repeats are told apart by inside one line. */
@@ -128,7 +128,7 @@ type Call = { readonly callee: string; readonly act: string };
 const call = (a: Call, b: Call): boolean => a.callee === b.callee && a.act === b.act;
 
 /** The same was asked, and the same came of it. */
-function alike(_a: unknown, _b: unknown, [was]: Named, [is]: Named): boolean {
+function alike(_a: unknown, _b: unknown, was: Own, is: Own): boolean {
   return was?.op.f === is?.op.f && was?.outcome === is?.outcome && was?.why === is?.why;
 }
 

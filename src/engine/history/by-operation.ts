@@ -1,29 +1,52 @@
-/** Something kept per operation (or version: the same ids), with clones as cheap as a chunked list's. */
+/**
+ * Something kept per operation (or version: the same ids), in tiles of a few clients by a few ordinals.
+ * Clients ask at about the same pace, so the latest operations of a whole crowd lie in a few tiles: those stay
+ * in the processor's cache, and only those are copied when a clone and its original go separate ways.
+ */
 import { clientOf, ordinalOf } from '../model.ts';
 import type { OperationId } from '../model.ts';
-import { ChunkedList } from './chunked-list.ts';
+
+const CLIENT_BITS = 3;
+const ORDINAL_BITS = 4;
+const EMPTY = Array.from({ length: 1 << (CLIENT_BITS + ORDINAL_BITS) }, () => undefined);
+
+interface Tile<T> {
+  /** Who may write it; whoever else takes a copy first. */
+  readonly pen: object;
+  readonly items: (T | undefined)[];
+}
+
+const placeOf = (client: number, ordinal: number): number =>
+  ((ordinal & ((1 << ORDINAL_BITS) - 1)) << CLIENT_BITS) | (client & ((1 << CLIENT_BITS) - 1));
 
 export class ByOperation<T> {
-  /** Per client (shifted by one: -1 is the initial value's), items by ordinal. */
-  private lists: ChunkedList<T | undefined>[] = [];
+  /** By clients (shifted by one: -1 is the initial value's), then by ordinals. */
+  private rows: (Tile<T> | undefined)[][] = [];
+  private pen = {};
 
   get(id: OperationId): T | undefined {
-    return this.lists[clientOf(id) + 1]?.at(ordinalOf(id));
+    const client = clientOf(id) + 1;
+    const ordinal = ordinalOf(id);
+    const tile = this.rows[client >> CLIENT_BITS]?.[ordinal >> ORDINAL_BITS];
+    return tile?.items[placeOf(client, ordinal)];
   }
 
   set(id: OperationId, item: T): void {
+    const { pen } = this;
     const client = clientOf(id) + 1;
-    while (this.lists.length <= client) this.lists.push(new ChunkedList());
-    const list = this.lists[client]!;
     const ordinal = ordinalOf(id);
-    while (list.length < ordinal) list.push(undefined);
-    if (list.length === ordinal) list.push(item);
-    else list.set(ordinal, item);
+    const row = (this.rows[client >> CLIENT_BITS] ??= []);
+    let tile = row[ordinal >> ORDINAL_BITS];
+    if (tile?.pen !== pen) {
+      tile = row[ordinal >> ORDINAL_BITS] = { pen, items: (tile?.items ?? EMPTY).slice() };
+    }
+    tile.items[placeOf(client, ordinal)] = item;
   }
 
   clone(): ByOperation<T> {
     const copy = new ByOperation<T>();
-    copy.lists = this.lists.map((list) => list.clone());
+    copy.rows = this.rows.map((row) => row.slice());
+    this.pen = {};
     return copy;
   }
 }

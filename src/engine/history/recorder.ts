@@ -3,7 +3,8 @@
  * events to whoever checks live. Events are numbered by one counter at the client edge, so equal
  * timestamps still have one order.
  */
-import type { Micros, OperationId, Reply } from '../model.ts';
+import { clientOf } from '../model.ts';
+import type { ClientId, Micros, OperationId, Reply } from '../model.ts';
 import { ByOperation } from './by-operation.ts';
 import { ChunkedList } from './chunked-list.ts';
 import type { HistoryEvent, OperationRecord } from './history.ts';
@@ -21,6 +22,8 @@ export class History {
   private positions = new ByOperation<number>();
   /** Positions of those made by hand: few. */
   private byHand: readonly number[] = [];
+  /** Their clients, each once. */
+  private handed: readonly ClientId[] = [];
   private eventCount = 0;
   private readonly listeners: HistoryListener[] = [];
   private asArray: readonly OperationRecord[] | null = null;
@@ -55,6 +58,23 @@ export class History {
     return position === undefined ? undefined : this.operations.at(position);
   }
 
+  /** Events recorded so far: names this moment for `operationAt`. */
+  get events(): number {
+    return this.eventCount;
+  }
+
+  /** An operation as it was when there had been so many events. */
+  operationAt(id: OperationId, events: number): OperationRecord | undefined {
+    const record = this.operation(id);
+    if (!record || record.invokedIndex >= events) return undefined;
+    return record.finishedIndex < events ? record : draft(record, record.invokedIndex);
+  }
+
+  /** Whether a hand made it. Hands act for few clients: of all others no record is looked up. */
+  isByHand(id: OperationId): boolean {
+    return this.handed.includes(clientOf(id)) && this.operation(id)?.byHand === true;
+  }
+
   /** Who hears of each event as it is recorded, in the order of asking. A clone starts with nobody. */
   listen(listener: HistoryListener): void {
     this.listeners.push(listener);
@@ -65,7 +85,10 @@ export class History {
       throw new Error(`operation ${invocation.id} was already invoked`);
     }
     this.positions.set(invocation.id, this.operations.length);
-    if (invocation.byHand) this.byHand = [...this.byHand, this.operations.length];
+    if (invocation.byHand) {
+      this.byHand = [...this.byHand, this.operations.length];
+      this.handed = [...new Set([...this.handed, invocation.client])];
+    }
     const record = draft(invocation, this.eventCount++);
     this.operations.push(record);
     this.asArray = null;
@@ -103,6 +126,7 @@ export class History {
     copy.operations = this.operations.clone();
     copy.positions = this.positions.clone();
     copy.byHand = this.byHand;
+    copy.handed = this.handed;
     copy.eventCount = this.eventCount;
     copy.asArray = this.asArray;
     return copy;

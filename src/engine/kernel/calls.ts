@@ -6,9 +6,10 @@
 import { STEPS, ordinalOf, wishOf } from '../model.ts';
 import type { Request } from '../model.ts';
 import { attemptCause, hashText, mix } from './draws.ts';
+import { requestTo } from './letters.ts';
 import type { Replica } from './replica.ts';
 import type { Slot } from './ports.ts';
-import { Transit } from './transit.ts';
+import type { Transit } from './transit.ts';
 
 /** `attempt`: from 0. */
 export type Calls = (
@@ -31,17 +32,6 @@ export const callsBy =
     const to = all[copies[attempt % copies.length]!]!;
     const wish = wishOf(request.id);
     const index = mix(mix(mix(CALL, ordinalOf(request.id) % STEPS), era), attempt);
-    return new Transit({
-      service: to.service,
-      from: from.slot,
-      to: to.slot,
-      messageClass: 'request',
-      kind: 'request',
-      serves: wish,
-      carries: [],
-      reason: { cause: attemptCause(wish, 0), depth: 0, index },
-      index,
-      payload: request,
-      after: from.gate,
-    });
+    const reason = { cause: attemptCause(wish, 0), depth: 0, index };
+    return requestTo(to, from.slot, request, reason, from.gate);
   };

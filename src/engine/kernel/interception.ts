@@ -164,7 +164,7 @@ export class Interception {
     const { mail, clients, replicas } = this.port;
     // What was meant for the protocol before a switch of mode nobody can read any more, however often it comes.
     if (transit.id < (replicas[transit.to]?.since ?? 0)) return;
-    const twin = new Transit(transit, mix(transit.index, TWICE + this.doubled++));
+    const twin = transit.twin(mix(transit.index, TWICE + this.doubled++));
     mail.post(twin);
     if (transit.from < 0) return clients.sentAgain(transit.serves);
     if (transit.to >= 0 && !isRelayed(transit, this.port.replicas)) return;

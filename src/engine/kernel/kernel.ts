@@ -3,7 +3,6 @@
  * the trace. Interventions come first at their microsecond, in list order, and take no seq. All that is
  * stateful is copied by `clone`.
  */
-import { wishOf } from '../model.ts';
 import type { ClientId, Micros, Request } from '../model.ts';
 import { Core, EVENT, kindOf, namedBy } from './core.ts';
 import { attemptCause, Draws } from './draws.ts';
@@ -14,10 +13,11 @@ import type { HostPair, PairFault } from './pairs.ts';
 import { clientEndpoint } from './ports.ts';
 import type { ClientOut, ClientPort, Flight, Observer, ReplicaView, Slot } from './ports.ts';
 import { Replicas } from './replicas.ts';
+import { requestTo } from './letters.ts';
 import type { ReplyMessage } from './letters.ts';
 import type { FibreCondition, KernelSpec, ResolvedIntervention } from './spec.ts';
 import { Trace, TRACED } from './trace.ts';
-import { Transit } from './transit.ts';
+import type { Transit } from './transit.ts';
 
 /** A cut without a place is in the middle of its fibre. */
 const MIDDLE = 500;
@@ -201,20 +201,8 @@ export class Kernel implements ClientOut {
   request(client: ClientId, slot: Slot, request: Request, attempt: number): void {
     const to = this.members.all[slot];
     if (!to) throw new RangeError(`no replica ${slot}`);
-    const transit = new Transit({
-      service: to.service,
-      from: clientEndpoint(client),
-      to: slot,
-      messageClass: 'request',
-      kind: 'request',
-      serves: wishOf(request.id),
-      carries: [],
-      reason: { cause: attemptCause(request.id, attempt), depth: 0, index: 0 },
-      index: 0,
-      payload: request,
-      after: 0,
-    });
-    this.mail.post(transit);
+    const reason = { cause: attemptCause(request.id, attempt), depth: 0, index: 0 };
+    this.mail.post(requestTo(to, clientEndpoint(client), request, reason, 0));
   }
 
   /** For the clients. */

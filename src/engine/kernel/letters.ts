@@ -1,6 +1,13 @@
 /** What replicas write: messages to each other, and answers to clients. */
 import { wishOf } from '../model.ts';
-import type { MessageClass, OperationId, ProtocolTypes, ReplicaId, Reply } from '../model.ts';
+import type {
+  MessageClass,
+  OperationId,
+  ProtocolTypes,
+  ReplicaId,
+  Reply,
+  Request,
+} from '../model.ts';
 import { mix } from './draws.ts';
 import type { Endpoint, Flight, ReplicaView } from './ports.ts';
 import type { Replica } from './replica.ts';
@@ -25,19 +32,42 @@ export function messageTo(
   ordinal: number,
 ): Transit {
   const { protocol, slot } = replica;
-  return new Transit({
-    service: replica.service,
-    from: slot,
-    to: replica.slotOf(to),
+  return new Transit(
+    replica.service,
+    slot,
+    replica.slotOf(to),
     messageClass,
-    kind: message.kind,
-    serves: wishOf(protocol.serves(message)),
-    carries: protocol.carries(message),
+    message.kind,
+    wishOf(protocol.serves(message)),
+    protocol.carries(message),
     reason,
-    index: mix(reason.index, ordinal),
-    payload: message,
-    after: replica.gate,
-  });
+    mix(reason.index, ordinal),
+    message,
+    replica.gate,
+  );
+}
+
+/** From a client, or from a replica of another service, whose journal must be on the disk up to `after`. */
+export function requestTo(
+  to: Replica,
+  from: Endpoint,
+  request: Request,
+  reason: Reason,
+  after: number,
+): Transit {
+  return new Transit(
+    to.service,
+    from,
+    to.slot,
+    'request',
+    'request',
+    wishOf(request.id),
+    NO_VERSIONS,
+    reason,
+    reason.index,
+    request,
+    after,
+  );
 }
 
 /** To a client, or to a replica that asked for one. */
@@ -48,19 +78,19 @@ export function answerTo(
   reply: Reply,
   reason: Reason,
 ): Transit {
-  return new Transit({
-    service: replica.service,
-    from: replica.slot,
+  return new Transit(
+    replica.service,
+    replica.slot,
     to,
-    messageClass: 'answer',
-    kind: 'reply',
-    serves: wishOf(id),
-    carries: NO_VERSIONS,
+    'answer',
+    'reply',
+    wishOf(id),
+    NO_VERSIONS,
     reason,
-    index: reason.index,
-    payload: { id, reply },
-    after: replica.gate,
-  });
+    reason.index,
+    { id, reply },
+    replica.gate,
+  );
 }
 
 /** Whether it asks something of a service or answers that: what clients and callers send and get. */

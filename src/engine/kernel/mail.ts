@@ -10,8 +10,7 @@ import type { Endpoint, Slot } from './ports.ts';
 import type { AccessSpec, Network } from './spec.ts';
 import type { Streams, StreamsFor, StreamPort } from './streams.ts';
 import { TRACED } from './trace.ts';
-import { Transit } from './transit.ts';
-import type { DeathRecord } from './transit.ts';
+import type { DeathRecord, Transit } from './transit.ts';
 
 const ACCESS = purpose('access');
 /** Tells a duplicate's weather from its original's. */
@@ -79,7 +78,7 @@ export class Mail implements StreamPort {
 
   /** A second message like the first, with weather of its own. */
   duplicate(transit: Transit): Transit {
-    return new Transit(transit, mix(transit.index, DUPLICATE));
+    return transit.twin(mix(transit.index, DUPLICATE));
   }
 
   /** A queued event names a place: the message that arrives now, or null (it died, or the event is void). */

@@ -130,7 +130,8 @@ export class Replicas implements HostPort {
       return mail.die(transit, { at: core.now, why: 'switch', fibre: -1, where: -1 });
     }
     mail.deliver(transit);
-    const [now, steady] = [this.clocks.shown(replica), this.clocks.steady(replica)];
+    const now = this.clocks.shown(replica);
+    const steady = this.clocks.steady(replica);
     const index = mix(mix(transit.index, from), transit.classIndex);
     const reason = { cause, depth: transit.depth + 1, index };
     if (transit.kind === 'request') {
@@ -252,11 +253,8 @@ export class Replicas implements HostPort {
       if (replica.service !== service || !replica.up || replica.paused) continue;
       const [own, steady] = [this.clocks.shown(replica), this.clocks.steady(replica)];
       const input = { kind: 'configure', now: own, steady, members, order: now } as const;
-      this.step(replica, input, {
-        cause: timerCause(replica.slot, CONFIGURE, now),
-        depth: 0,
-        index: 0,
-      });
+      const cause = timerCause(replica.slot, CONFIGURE, now);
+      this.step(replica, input, { cause, depth: 0, index: 0 });
     }
   }
 
@@ -356,7 +354,8 @@ export class Replicas implements HostPort {
     const synced = replica.takeAnnounced();
     if (!synced) return;
     const { record, reason } = synced;
-    const [now, steady] = [this.clocks.shown(replica), this.clocks.steady(replica)];
+    const now = this.clocks.shown(replica);
+    const steady = this.clocks.steady(replica);
     this.step(replica, { kind: 'synced', now, steady, record }, reason);
   }
 

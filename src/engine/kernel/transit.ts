@@ -31,23 +31,6 @@ export interface Resent {
   readonly weather: number;
 }
 
-/** What a message is when a step makes it; the rest of a `Transit` follows once it leaves. */
-export interface Departure {
-  readonly service: number;
-  readonly from: Endpoint;
-  readonly to: Endpoint;
-  readonly messageClass: MessageClass;
-  readonly kind: string;
-  readonly serves: OperationId;
-  readonly carries: readonly VersionId[];
-  readonly reason: Reason;
-  /** Tells apart the messages of one chain that share sender, receiver and class. */
-  readonly index: number;
-  readonly payload: object;
-  /** Journal record of its sender that must be on the disk first, counted from the first ever. */
-  readonly after: number;
-}
-
 const NOWHERE: readonly Leg[] = [];
 /** Order of the classes in weather keys and in the trace: only ever append. */
 const CLASSES: readonly MessageClass[] = ['request', 'copy', 'vote', 'answer', 'beat', 'repair'];
@@ -59,7 +42,7 @@ export function deathOn(leg: Leg, at: Micros, why: 'cut' | 'loss'): DeathRecord 
 }
 
 /** One object from the step that makes a message to its end: nothing is made more often. */
-export class Transit implements Flight, Departure {
+export class Transit implements Flight {
   readonly service: number;
   readonly from: Endpoint;
   readonly to: Endpoint;
@@ -69,8 +52,10 @@ export class Transit implements Flight, Departure {
   readonly serves: OperationId;
   readonly carries: readonly VersionId[];
   readonly reason: Reason;
+  /** Tells apart the messages of one chain that share sender, receiver and class. */
   readonly index: number;
   readonly payload: object;
+  /** Journal record of its sender that must be on the disk first, counted from the first ever. */
   readonly after: number;
   /** In order of leaving; -1 = it has not left. */
   id = -1;
@@ -100,19 +85,32 @@ export class Transit implements Flight, Departure {
   /** Its sender went down meanwhile: if it is lost, nobody sends it again. */
   abandoned = false;
 
-  constructor(departure: Departure, index = departure.index) {
-    this.service = departure.service;
-    this.from = departure.from;
-    this.to = departure.to;
-    this.messageClass = departure.messageClass;
-    this.classIndex = CLASSES.indexOf(departure.messageClass);
-    this.kind = departure.kind;
-    this.serves = departure.serves;
-    this.carries = departure.carries;
-    this.reason = departure.reason;
+  /** What a message is when a step makes it. One by one: an object of them would be half as large again. */
+  constructor(
+    service: number,
+    from: Endpoint,
+    to: Endpoint,
+    messageClass: MessageClass,
+    kind: string,
+    serves: OperationId,
+    carries: readonly VersionId[],
+    reason: Reason,
+    index: number,
+    payload: object,
+    after: number,
+  ) {
+    this.service = service;
+    this.from = from;
+    this.to = to;
+    this.messageClass = messageClass;
+    this.classIndex = CLASSES.indexOf(messageClass);
+    this.kind = kind;
+    this.serves = serves;
+    this.carries = carries;
+    this.reason = reason;
     this.index = index;
-    this.payload = departure.payload;
-    this.after = departure.after;
+    this.payload = payload;
+    this.after = after;
   }
 
   get cause(): number {
@@ -132,8 +130,26 @@ export class Transit implements Flight, Departure {
     return this.doom === null ? this.dueAt : this.doom.at;
   }
 
+  /** The same message before it has left, with another index. */
+  twin(index: number): Transit {
+    const { service, from, to, messageClass, kind, serves, carries, reason, payload, after } = this;
+    return new Transit(
+      service,
+      from,
+      to,
+      messageClass,
+      kind,
+      serves,
+      carries,
+      reason,
+      index,
+      payload,
+      after,
+    );
+  }
+
   clone(): Transit {
-    const copy = new Transit(this);
+    const copy = this.twin(this.index);
     copy.id = this.id;
     copy.sentAt = this.sentAt;
     copy.fromSite = this.fromSite;

@@ -1,10 +1,9 @@
 /**
  * Which messages carried a version, to whom, and what became of each: the evidence from which the cause of a
- * violation is named. Records are immutable and replaced, so that clones share.
+ * violation is named. Clones share what is known of a version until one of them learns more of it.
  */
 import { ByOperation } from '../history/by-operation.ts';
 import type { Death, Flight, Slot } from '../kernel/ports.ts';
-import { appended } from '../model.ts';
 import type { Micros, VersionId } from '../model.ts';
 
 /** `arrived`: stepped at its destination; `beaten` = the replica kept another version. */
@@ -23,26 +22,33 @@ export interface Carrier {
   readonly sentAt: Micros;
   /** When it would arrive, or would have. */
   readonly dueAt: Micros;
-  readonly fate: Fate;
-  readonly at: Micros;
+  fate: Fate;
+  at: Micros;
   /** The fibre it died on, or -1. */
-  readonly fibre: number;
+  fibre: number;
   /** The version that beat it on arrival. */
-  readonly beatenBy: VersionId | null;
+  beatenBy: VersionId | null;
   /** It had to wait where it arrived: why, and since when. */
-  readonly waits: Wait | null;
+  waits: Wait | null;
+}
+
+interface Carried {
+  /** Who may write it; whoever else takes a copy first. */
+  readonly pen: object;
+  readonly carriers: Carrier[];
 }
 
 /** Repeats of one message to one replica that are remembered: the first ones and the latest. */
 const REPEATS = 3;
 
 export class Carriage {
-  private carriers = new ByOperation<readonly Carrier[]>();
+  private carriers = new ByOperation<Carried>();
+  private pen = {};
   /** When the weather last took a message, by "from/to". */
   private losses = new Map<string, Micros>();
 
   of(version: VersionId): readonly Carrier[] {
-    return this.carriers.get(version) ?? [];
+    return this.carriers.get(version)?.carriers ?? [];
   }
 
   /** Whether the latest loss between two replicas, either way, lies in a stretch of time. */
@@ -56,25 +62,26 @@ export class Carriage {
   sent(flight: Flight): void {
     if (flight.from < 0 || flight.to < 0) return;
     for (const version of flight.carries) {
-      const known = this.of(version);
-      const others = known.length < REPEATS ? known : withoutRepeat(known, flight.to);
-      this.carriers.set(version, appended(others, carrierOf(flight)));
+      const { carriers } = this.writable(version);
+      dropRepeat(carriers, flight.to);
+      carriers.push(carrierOf(flight));
     }
   }
 
   /** A carrier was stepped at its destination, which now holds `held` of the version's key. */
   arrived(flight: Flight, version: VersionId, at: Micros, held: VersionId): void {
-    const fate = held === version ? 'arrived' : 'beaten';
-    const beatenBy = held === version ? null : held;
-    this.update(version, flight.id, (carrier) => ({ ...carrier, fate, at, beatenBy }));
+    const carrier = this.carrier(version, flight);
+    if (!carrier) return;
+    carrier.fate = held === version ? 'arrived' : 'beaten';
+    carrier.at = at;
+    carrier.beatenBy = held === version ? null : held;
   }
 
   /** A message arrived and waits; one that waits twice has waited since the first time. */
   waiting(flight: Flight, why: Wait['why'], now: Micros): void {
     for (const version of flight.carries) {
-      this.update(version, flight.id, (carrier) => {
-        return { ...carrier, waits: { why, since: carrier.waits?.since ?? now } };
-      });
+      const carrier = this.carrier(version, flight);
+      if (carrier) carrier.waits = { why, since: carrier.waits?.since ?? now };
     }
   }
 
@@ -84,22 +91,31 @@ export class Carriage {
     const { why: fate, at, fibre } = death;
     if (fate === 'loss') this.losses.set(`${flight.from}/${flight.to}`, at);
     for (const version of flight.carries) {
-      this.update(version, flight.id, (carrier) => ({ ...carrier, fate, at, fibre }));
+      const carrier = this.carrier(version, flight);
+      if (carrier) Object.assign(carrier, { fate, at, fibre });
     }
   }
 
   clone(): Carriage {
     const copy = new Carriage();
     copy.carriers = this.carriers.clone();
+    this.pen = {};
     copy.losses = new Map(this.losses);
     return copy;
   }
 
-  private update(version: VersionId, flight: number, changed: (known: Carrier) => Carrier): void {
-    const known = this.of(version);
-    const place = known.findIndex((carrier) => carrier.flight === flight);
-    if (place < 0) return;
-    this.carriers.set(version, known.with(place, changed(known[place]!)));
+  /** What is known of this message, to be written. */
+  private carrier(version: VersionId, { id }: Flight): Carrier | undefined {
+    return this.writable(version).carriers.findLast(({ flight }) => flight === id);
+  }
+
+  private writable(version: VersionId): Carried {
+    const { pen } = this;
+    const known = this.carriers.get(version);
+    if (known?.pen === pen) return known;
+    const own = { pen, carriers: known?.carriers.map((carrier) => ({ ...carrier })) ?? [] };
+    this.carriers.set(version, own);
+    return own;
   }
 }
 
@@ -119,7 +135,8 @@ function carrierOf({ id, from, to, sentAt, dueAt }: Flight): Carrier {
 }
 
 /** Makes room for one more to this replica: the latest goes, the first ones stay. */
-function withoutRepeat(known: readonly Carrier[], to: Slot): readonly Carrier[] {
-  const dropped = known.filter((carrier) => carrier.to === to)[REPEATS - 1];
-  return dropped === undefined ? known : known.filter((carrier) => carrier !== dropped);
+function dropRepeat(carriers: Carrier[], to: Slot): void {
+  let repeats = 0;
+  const place = carriers.findIndex((carrier) => carrier.to === to && ++repeats === REPEATS);
+  if (place >= 0) carriers.splice(place, 1);
 }

@@ -21,7 +21,10 @@ export function decidersAmong(replicas: readonly ReplicaView[], key: Key): Decid
 export function canDecide(replicas: readonly ReplicaView[], key: Key): boolean {
   const deciders = decidersAmong(replicas, key);
   if (!deciders) return false;
-  return deciders.groups.every(
-    (group) => replicas.filter(({ id }) => group.includes(id)).length * 2 > group.length,
-  );
+  for (const group of deciders.groups) {
+    let among = 0;
+    for (const { id } of replicas) if (group.includes(id)) among++;
+    if (among * 2 <= group.length) return false;
+  }
+  return true;
 }

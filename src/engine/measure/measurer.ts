@@ -32,8 +32,8 @@ import { Marks } from './marks.ts';
 import { MARK } from './measures.ts';
 import type { FoundViolation, LostWrite, Measures, ViolationCause } from './measures.ts';
 import type { Missed, Noted } from './missed.ts';
+import { Reach } from './reach.ts';
 import { Sampler } from './sampler.ts';
-import { components } from './world.ts';
 import type { Watched, World } from './world.ts';
 
 /** So long a read counts for freshness. */
@@ -64,10 +64,7 @@ export class Measurer implements Observer {
   private staleReads = new ByOperation<Staleness>();
   /** Completion and freshness of the ok reads of the last window, and of some before it. */
   private recentReads: { readonly at: Micros; readonly fresh: boolean }[] = [];
-  private cut = new Set<number>();
-  private labels: readonly number[];
-  /** Pairs of hosts that are blocked or held, as "fault from/to". */
-  private parted = new Set<string>();
+  private reach: Reach;
   private epoch: Measures['epoch'] = { since: 0, switched: false, verdict: 'ok', violations: 0 };
   /** By name of a service that another protocol answers for since a switch: a check of what began since. */
   private sinceSwitch = new Map<string, LinearizabilityChecker>();
@@ -78,7 +75,7 @@ export class Measurer implements Observer {
     this.missed = missed;
     this.knowledge = knowledge;
     this.convergence = new Convergence(world);
-    this.labels = components(world, this.cut);
+    this.reach = new Reach(world);
   }
 
   /** Hands over what changes and lives elsewhere: at the start, and to every clone. */
@@ -104,9 +101,7 @@ export class Measurer implements Observer {
     copy.violations = this.violations;
     copy.staleReads = this.staleReads.clone();
     copy.recentReads = this.recentReads.slice();
-    copy.cut = new Set(this.cut);
-    copy.labels = this.labels;
-    copy.parted = new Set(this.parted);
+    copy.reach = this.reach.clone();
     copy.epoch = this.epoch;
     for (const [name, checker] of this.sinceSwitch) copy.sinceSwitch.set(name, checker.clone());
     return copy;
@@ -238,6 +233,7 @@ export class Measurer implements Observer {
   }
 
   crashed(now: Micros, slot: Slot): void {
+    this.reach.forget();
     this.missed?.crashed(now, slot, this.attached());
     const before = this.convergence.convergedAt;
     this.convergence.crashed(now, slot);
@@ -245,6 +241,7 @@ export class Measurer implements Observer {
   }
 
   restarted(now: Micros, slot: Slot): void {
+    this.reach.forget();
     const watched = this.attached();
     this.missed?.restarted(now, slot, watched);
     const before = this.convergence.convergedAt;
@@ -253,19 +250,15 @@ export class Measurer implements Observer {
   }
 
   cutChanged(now: Micros, fibre: number, cut: boolean): void {
-    if (cut) this.cut.add(fibre);
-    else this.cut.delete(fibre);
-    this.labels = components(this.world, this.cut);
-    this.missed?.cutChanged(now, this.labels, this.cut);
+    this.reach.cutChanged(fibre, cut);
+    this.missed?.cutChanged(now, this.reach.labels, this.reach.cut);
     const before = this.convergence.convergedAt;
     this.convergence.cutChanged(now, cut, this.attached().replicas);
     this.turnEpoch(before);
   }
 
   pairChanged(now: Micros, fault: PairFault, pair: HostPair, on: boolean): void {
-    const name = `${fault} ${pair.join('/')}`;
-    if (on) this.parted.add(name);
-    else this.parted.delete(name);
+    this.reach.pairChanged(fault, pair, on);
     this.missed?.pairChanged(now, fault, pair, on);
     const before = this.convergence.convergedAt;
     this.convergence.cutChanged(now, on, this.attached().replicas);
@@ -274,6 +267,7 @@ export class Measurer implements Observer {
 
   /** Until it resumes a paused replica counts as one that is down, but it loses nothing. */
   paused(now: Micros, slot: Slot): void {
+    this.reach.forget();
     this.missed?.paused(now, slot);
     const before = this.convergence.convergedAt;
     this.convergence.crashed(now, slot);
@@ -281,6 +275,7 @@ export class Measurer implements Observer {
   }
 
   resumed(now: Micros, slot: Slot): void {
+    this.reach.forget();
     this.missed?.resumed(now, slot);
     const before = this.convergence.convergedAt;
     this.convergence.restarted(now, this.attached().replicas);
@@ -372,21 +367,7 @@ export class Measurer implements Observer {
 
   /** The live replicas of its service that a replica can ask now, itself among them. */
   reachedFrom(slot: Slot): readonly ReplicaView[] {
-    const { replicas } = this.attached();
-    const { host, site, service } = this.world.slots[slot]!;
-    const all = this.world.services[service]!.slots.map((other) => replicas[other]!);
-    return all.filter(({ up, paused, slot: other }) => {
-      const there = this.world.slots[other]!;
-      if (!up || paused || this.labels[there.site] !== this.labels[site]) return false;
-      return this.parted.size === 0 || !this.isParted(host, there.host);
-    });
-  }
-
-  /** Whether a fault stands between two hosts, either way: it takes both ways to ask and be answered. */
-  private isParted(a: number, b: number): boolean {
-    return [`${a}/${b}`, `${b}/${a}`].some(
-      (pair) => this.parted.has(`block ${pair}`) || this.parted.has(`hold ${pair}`),
-    );
+    return this.reach.from(slot, this.attached().replicas);
   }
 
   attached(): Watched {

@@ -65,7 +65,8 @@ export class Missed {
 
   /** By the stamps servers gave: below 0 when `a` is older than `b`; undefined when unknown. */
   orderOf(a: VersionId, b: VersionId): number | undefined {
-    const [first, second] = [this.lostWrites.stampOf(a), this.lostWrites.stampOf(b)];
+    const first = this.lostWrites.stampOf(a);
+    const second = this.lostWrites.stampOf(b);
     return first && second && (first[0] - second[0] || first[1] - second[1]);
   }
 

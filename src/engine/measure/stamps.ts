@@ -28,13 +28,14 @@ export class Stamps {
     return this.stamps.get(version);
   }
 
-  set(version: VersionId, [time, tie]: Stamp): void {
-    this.stamps.set(version, [time + this.eras * ERA, tie]);
+  set(version: VersionId, stamp: Stamp): void {
+    this.stamps.set(version, this.eras === 0 ? stamp : [stamp[0] + this.eras * ERA, stamp[1]]);
   }
 
   /** Whether the conflict rule prefers `held`, so that `version` can never come back there. */
   beats(held: VersionId, version: VersionId): boolean {
-    const [a, b] = [this.get(held), this.get(version)];
+    const a = this.get(held);
+    const b = this.get(version);
     return a !== undefined && b !== undefined && byStamp(a, b) > 0;
   }
 

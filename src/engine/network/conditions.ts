@@ -39,19 +39,28 @@ export class Conditions {
   /** By fibre, the changes so far, latest last. Lists are replaced, never changed: clones share them. */
   private readonly settings: (readonly Setting[])[];
   private readonly storms: (readonly Storm[])[];
+  /** By fibre: it loses nothing, and has never been otherwise than at first. Most never are. */
+  private readonly plain: boolean[];
 
   constructor(fibres: readonly { readonly loss: number }[], original?: Conditions) {
     this.initial = original?.initial ?? fibres.map(({ loss }) => ({ since: 0, loss, extra: 0 }));
     this.settings = original?.settings.slice() ?? fibres.map(() => []);
     this.storms = original?.storms.slice() ?? fibres.map(() => []);
+    this.plain = original?.plain.slice() ?? fibres.map(({ loss }) => loss === 0);
+  }
+
+  isPlain(fibre: number): boolean {
+    return this.plain[fibre]!;
   }
 
   set(now: Micros, fibre: number, what: 'loss' | 'extra', value: number): void {
+    this.plain[fibre] = false;
     const current = this.setting(fibre, now);
     this.settings[fibre] = [...this.settings[fibre]!, { ...current, since: now, [what]: value }];
   }
 
   storm(from: Micros, fibre: number, until: Micros): void {
+    this.plain[fibre] = false;
     this.storms[fibre] = [...this.storms[fibre]!, { from, until }];
   }
 
@@ -69,6 +78,7 @@ export class Conditions {
    * on the wire take on a usual day.
    */
   crossing(fibre: number, enter: Micros, usual: Micros, onTheWire: Micros): Micros {
+    if (this.isPlain(fibre)) return usual + onTheWire;
     const { extra } = this.setting(fibre, enter);
     if (!this.isStormy(fibre, enter)) return usual + onTheWire + extra;
     return usual * STORM_SLOWER + Math.ceil(onTheWire / STORM_BANDWIDTH) + extra;

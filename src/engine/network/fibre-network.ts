@@ -19,7 +19,6 @@ import type { Leg } from '../kernel/ports.ts';
 import type { FibreCondition, Network } from '../kernel/spec.ts';
 import { deathOn } from '../kernel/transit.ts';
 import type { DeathRecord, Transit } from '../kernel/transit.ts';
-import { appended } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { Conditions } from './conditions.ts';
 import { Latencies } from './latency.ts';
@@ -45,6 +44,7 @@ const DUPLICATE = purpose('duplicate');
 
 const NOWHERE: readonly Leg[] = [];
 
+type Way = readonly Pick<Leg, 'fibre' | 'forward'>[];
 type Flying = readonly (Transit | undefined)[];
 
 export class FibreNetwork implements Network {
@@ -57,6 +57,8 @@ export class FibreNetwork implements Network {
   /** What the routing tables take for cut. */
   private known: Uint8Array;
   private table: RoutingTable;
+  /** Those looked up in `table` so far, in its order; clones share both until the tables change. */
+  private ways: (Way | undefined)[];
   private readonly conditions: Conditions;
 
   constructor(spec: NetworkSpec, original?: FibreNetwork) {
@@ -65,6 +67,7 @@ export class FibreNetwork implements Network {
     this.latencies =
       original?.latencies ?? new Latencies(spec.sites, spec.fibres, spec.paths ?? []);
     this.table = original?.table ?? this.intact;
+    this.ways = original?.ways ?? new Array<Way>(this.table.length);
     this.position = original?.position.slice() ?? new Int16Array(spec.fibres.length).fill(WHOLE);
     this.changedAt = original?.changedAt.slice() ?? new Float64Array(spec.fibres.length);
     this.known = original?.known.slice() ?? new Uint8Array(spec.fibres.length);
@@ -92,9 +95,10 @@ export class FibreNetwork implements Network {
   }
 
   duplicates({ route, from, to, classIndex, cause, index }: Transit, draws: Draws): boolean {
-    const share = this.spec.fibres[route[0]?.fibre ?? -1]?.duplication ?? 0;
+    const fibre = route.length > 0 ? route[0]!.fibre : -1;
+    const share = fibre < 0 ? 0 : (this.spec.fibres[fibre]!.duplication ?? 0);
     if (share === 0) return false;
-    return draws.uniform(DUPLICATE, route[0]!.fibre, from, to, classIndex, cause, index) < share;
+    return draws.uniform(DUPLICATE, fibre, from, to, classIndex, cause, index) < share;
   }
 
   cut(now: Micros, fibre: number, where: number, flying: Flying, draws: Draws): boolean {
@@ -161,6 +165,7 @@ export class FibreNetwork implements Network {
       this.spec.fibres,
       (fibre) => this.known[fibre] === 1,
     );
+    this.ways = new Array<Way>(this.table.length);
     for (const transit of flying) {
       if (transit?.fate === 'flying') this.replan(transit, now, draws);
     }
@@ -187,31 +192,42 @@ export class FibreNetwork implements Network {
     at: Micros,
     draws: Draws,
   ): void {
-    const row = transit.toSite * this.spec.sites;
-    const reachable = from === transit.toSite || this.table[row + from]! >= 0;
-    // Without a way the message still goes where people expect it to go, and dies at the cut.
-    const table = reachable ? this.table : this.intact;
-    let route = before;
-    let site = from;
+    const way = this.wayOf(from, transit.toSite);
+    const { accessAfter } = transit;
+    // Of the right length at once: nothing but the message itself is made as often.
+    const route = new Array<Leg>(before.length + way.length + (accessAfter > 0 ? 1 : 0));
+    let legs = 0;
     let time = at;
-    while (site !== transit.toSite) {
-      const fibre = table[row + site]!;
-      if (fibre < 0) throw new Error(`sites ${site} and ${transit.toSite} are not joined`);
-      const { a, b } = this.spec.fibres[fibre]!;
-      const forward = site === a;
+    for (const leg of before) route[legs++] = leg;
+    for (const { fibre, forward } of way) {
       const enter = time;
       time += this.crossing(fibre, forward, enter, transit, draws);
-      const leg = { fibre, forward, enter, exit: time };
-      route = route.length === 0 ? [leg] : appended(route, leg);
-      site = forward ? b : a;
+      route[legs++] = { fibre, forward, enter, exit: time };
     }
-    if (transit.accessAfter > 0) {
-      const exit = time + transit.accessAfter;
-      route = appended(route, { fibre: -1, forward: false, enter: time, exit });
-      time = exit;
+    if (accessAfter > 0) {
+      route[legs] = { fibre: -1, forward: false, enter: time, exit: time + accessAfter };
+      time += accessAfter;
     }
     transit.route = route;
     transit.dueAt = time;
+  }
+
+  /** The fibres from one site to another, by the tables as they are. */
+  private wayOf(from: number, to: number): Way {
+    const row = to * this.spec.sites;
+    const known = this.ways[row + from];
+    if (known) return known;
+    // Without a way the message still goes where people expect it to go, and dies at the cut.
+    const table = this.table[row + from]! >= 0 ? this.table : this.intact;
+    const way = [];
+    for (let site = from; site !== to;) {
+      const fibre = table[row + site]!;
+      if (fibre < 0) throw new Error(`sites ${site} and ${to} are not joined`);
+      const { a, b } = this.spec.fibres[fibre]!;
+      way.push({ fibre, forward: site === a });
+      site = site === a ? b : a;
+    }
+    return (this.ways[row + from] = way);
   }
 
   /** Messages that have yet to enter a fibre which has changed keep their way, at other times. */
@@ -253,6 +269,7 @@ export class FibreNetwork implements Network {
     transit.doom = null;
     for (const leg of transit.route) {
       if (leg.fibre < 0 || leg.exit < now) continue;
+      if (this.position[leg.fibre] === WHOLE && this.conditions.isPlain(leg.fibre)) continue;
       transit.doom = this.doomOn(leg, transit, now, draws);
       if (transit.doom) return;
     }

@@ -61,13 +61,13 @@ interface OpenOperation {
   readonly id: OperationId;
   readonly ordinal: number;
   readonly op: Operation;
-  readonly shown?: Content;
+  readonly shown: Content | undefined;
   readonly deadline: Micros;
   /** Attempts sent so far, and how many of them were definitely refused. */
-  readonly attempts: number;
-  readonly refused: number;
+  attempts: number;
+  refused: number;
   /** When the next attempt leaves; Infinity = never. */
-  readonly againAt: Micros;
+  againAt: Micros;
 }
 
 const NOTHING_SHOWN: ClientState['shown'] = {};
@@ -113,7 +113,7 @@ export class Clients implements ClientPort {
     this.followers =
       original?.followers ?? configs.flatMap(({ follows }, client) => (follows ? [client] : []));
     this.states =
-      original?.states.map((state) => ({ ...state })) ??
+      original?.states.map((state) => ({ ...state, open: state.open && { ...state.open } })) ??
       configs.map(({ place, slot, replica }, client) => ({
         ordinal: 0,
         arrivals: 0,
@@ -159,16 +159,14 @@ export class Clients implements ClientPort {
   }
 
   reply(now: Micros, client: ClientId, id: OperationId, reply: Reply, out: ClientOut): void {
-    const state = this.state(client);
-    const { open } = state;
+    const { open } = this.state(client);
     // A reply after the deadline, or a second one: the phone's owner was already told "unknown".
     if (open?.id !== id || open.refused === open.attempts) return;
     if (reply.outcome === 'failed') {
-      const refused = { ...open, refused: open.refused + 1 };
-      state.open = refused;
-      if (this.tryAgain(now, client, refused, out)) return;
+      open.refused++;
+      if (this.tryAgain(now, client, open, out)) return;
       // One attempt had no effect; of those without an answer nobody knows.
-      if (refused.refused < refused.attempts) return;
+      if (open.refused < open.attempts) return;
     }
     this.close(now, client, open, reply);
     if (reply.outcome === 'ok' && open.op.f !== 'read') this.tell(now, client, open, out);
@@ -180,7 +178,7 @@ export class Clients implements ClientPort {
     const draw = out.draw('backoff', client, open.ordinal * 64 + open.attempts);
     const againAt = now + between(BACKOFF_MIN, BACKOFF_MAX, draw);
     if (againAt >= open.deadline) return false;
-    this.state(client).open = { ...open, againAt };
+    open.againAt = againAt;
     out.setAlarm(client, againAt, tokenOf('retry', open.ordinal));
     return true;
   }
@@ -215,9 +213,8 @@ export class Clients implements ClientPort {
   }
 
   sentAgain(id: OperationId): void {
-    const state = this.state(clientOf(id));
-    const { open } = state;
-    if (open?.id === id) state.open = { ...open, attempts: open.attempts + 1 };
+    const { open } = this.state(clientOf(id));
+    if (open?.id === id) open.attempts++;
   }
 
   isOver(id: OperationId): boolean {
@@ -292,20 +289,19 @@ export class Clients implements ClientPort {
     });
     out.setAlarm(client, deadline, tokenOf('deadline', ordinal));
     const shown = op.f === 'update' && op.change.kind === 'act' ? state.shown[op.key] : undefined;
-    const known = { id, ordinal, op, ...(shown && { shown }) };
-    const open = { ...known, deadline, attempts: 0, refused: 0, againAt: now };
-    this.send(now, client, open, out);
+    state.open = { id, ordinal, op, shown, deadline, attempts: 0, refused: 0, againAt: now };
+    this.send(now, client, state.open, out);
   }
 
   private send(now: Micros, client: ClientId, open: OpenOperation, out: ClientOut): void {
     const state = this.state(client);
     const { retries, retryAfter } = this.config(client);
-    const attempts = open.attempts + 1;
-    const againAt = retryAfter === undefined || attempts > retries ? Infinity : now + retryAfter;
-    state.open = { ...open, attempts, againAt };
+    const attempt = open.attempts++;
+    const againAt = retryAfter === undefined || attempt >= retries ? Infinity : now + retryAfter;
+    open.againAt = againAt;
     const { id, op, shown } = open;
-    const request = { id, client, op, ...(shown && { shown }) };
-    out.request(client, state.slot, request, open.attempts);
+    const request = shown ? { id, client, op, shown } : { id, client, op };
+    out.request(client, state.slot, request, attempt);
     if (againAt < open.deadline) out.setAlarm(client, againAt, tokenOf('retry', open.ordinal));
   }
 

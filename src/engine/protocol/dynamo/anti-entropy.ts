@@ -17,7 +17,8 @@ import type { ReplicaId } from '../../model.ts';
 import { settleAll } from './ages.ts';
 import { confirm } from './confirmed.ts';
 import { isAlive } from './failure-detector.ts';
-import { apply, isOwner, nameOf, supersedes } from './store.ts';
+import { nameOf } from './hints.ts';
+import { apply, isOwner, supersedes } from './store.ts';
 import type { DynamoMessage, Step, Version } from './types.ts';
 
 /** Spread of the interval, so that replicas do not all compare at the same instant. */

@@ -12,6 +12,7 @@ import { onCopy, onCopyAck } from './coordinate-write.ts';
 import { onInvoke, onOperationTimeout } from './coordinate.ts';
 import { heard, isAlive, onHeartbeatTimer, startDetecting } from './failure-detector.ts';
 import { handOff, oweAll, onHandoff, onHandoffAck, onHintsTimer } from './hinted-handoff.ts';
+import { cloneHints, noHints } from './hints.ts';
 import { answering, onPassOn, passesOn } from './pass-on.ts';
 import { ownRegionFirst, ringUnder } from './placement.ts';
 import { onReadRepair } from './read-repair.ts';
@@ -37,7 +38,7 @@ export const dynamo: Protocol<DynamoTypes> = {
       ring: ringUnder(config),
       store: new Map(),
       contexts: new Map(),
-      hints: [],
+      hints: noHints(),
       debts: [],
       confirmed: new Map(),
       upTo: config.members.map(() => NEVER),
@@ -117,7 +118,8 @@ export const dynamo: Protocol<DynamoTypes> = {
       store: new Map(state.store),
       contexts: new Map(state.contexts),
       confirmed: new Map(state.confirmed),
-      remembered: new Map(state.remembered),
+      hints: cloneHints(state.hints),
+      remembered: new Map([...state.remembered].map(([client, known]) => [client, known.slice()])),
       declined: new Map(state.declined),
       coordinations: new Map(state.coordinations),
       passedOnBy: new Map(state.passedOnBy),
@@ -148,13 +150,13 @@ export const dynamo: Protocol<DynamoTypes> = {
       commitIndex: 0,
       lastApplied: 0,
       lastLogIndex: 0,
-      hints: state.hints.length,
+      hints: state.hints.list.length,
     };
   },
   held: (state, key) => state.store.get(key)?.value ?? ABSENT,
   changed: (state) => state.changed,
   versions: (state) => [...state.store.values()],
-  hintsFor: (state) => state.hints,
+  hintsFor: (state) => state.hints.list,
 };
 
 function onOperationTimer(step: Step, timer: `operation/${string}`): void {

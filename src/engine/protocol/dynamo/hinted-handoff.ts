@@ -7,7 +7,8 @@ import type { ReplicaId } from '../../model.ts';
 import { NEVER, owe, settle, tellsAges } from './ages.ts';
 import { confirm } from './confirmed.ts';
 import { isAlive } from './failure-detector.ts';
-import { addHint, apply, nameOf, removeHints, storeHint } from './store.ts';
+import { nameOf } from './hints.ts';
+import { addHint, apply, removeHints, storeHint } from './store.ts';
 import type { Step, Version } from './types.ts';
 
 /** Hints in one message; the acknowledgement asks for the next. */
@@ -16,7 +17,7 @@ const BATCH = 64;
 /** Sends the oldest hints kept for `owner`, if any. */
 export function handOff(step: Step, owner: ReplicaId): void {
   const { state, config, out } = step;
-  const versions = state.hints
+  const versions = state.hints.list
     .filter((hint) => hint.owner === owner)
     .slice(0, BATCH)
     .map(({ version }) => version);
@@ -33,13 +34,13 @@ export function onHandoff(step: Step, from: ReplicaId, versions: readonly Versio
 }
 
 export function onHandoffAck(step: Step, owner: ReplicaId, ids: readonly number[]): void {
-  for (const hint of step.state.hints) {
-    if (hint.owner !== owner || !ids.includes(nameOf(hint.version))) continue;
-    settle(step, owner, hint.version);
-    confirm(step, owner, hint.version);
+  const handed = removeHints(step, owner, ids);
+  if (handed.length === 0) return;
+  for (const { version } of handed) {
+    settle(step, owner, version);
+    confirm(step, owner, version);
   }
-  const versions = removeHints(step, owner, ids);
-  if (versions.length === 0) return;
+  const versions = handed.map(({ version }) => version.value.id);
   step.out.note({ kind: 'hint-handed-off', owner, versions });
   handOff(step, owner);
 }
@@ -75,7 +76,7 @@ export function oweAll(step: Step): void {
 /** Tries every live owner again: a handoff may have been lost. */
 export function onHintsTimer(step: Step): void {
   const { state, config, out } = step;
-  const owners = new Set(state.hints.map(({ owner }) => owner));
+  const owners = new Set(state.hints.list.map(({ owner }) => owner));
   for (const owner of owners) if (isAlive(state, owner)) handOff(step, owner);
   out.setTimer('hints', config.hintInterval, config.hintInterval);
 }

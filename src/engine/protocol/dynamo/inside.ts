@@ -40,7 +40,7 @@ export function dynamoInside(state: DynamoState): DynamoInside {
     stamp,
   }));
   const shown = versions.slice(0, ROWS_SHOWN);
-  const hinted = hints
+  const hinted = hints.list
     .slice(0, ROWS_SHOWN)
     .map(({ owner, storedAt, version: { key, value, stamp } }) => ({
       owner,
@@ -56,7 +56,7 @@ export function dynamoInside(state: DynamoState): DynamoInside {
     versions: shown,
     keys: versions.length,
     hints: hinted,
-    hintCount: hints.length,
+    hintCount: hints.list.length,
     suspected: [...suspected].sort((a, b) => a - b),
     roots: peers.map((peer) => ({ peer, root: rootWith(state, versions, peer) })),
   };

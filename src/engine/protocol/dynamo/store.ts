@@ -5,7 +5,8 @@
 import { FIRST_STAMP, compareVersions } from '../../causality/stamp.ts';
 import { NO_HISTORY, dominates, join } from '../../causality/version-vector.ts';
 import { INITIAL, appended, clientOf } from '../../model.ts';
-import type { Content, Key, OperationId, ReplicaId, VersionId } from '../../model.ts';
+import type { Content, Key, OperationId, ReplicaId } from '../../model.ts';
+import { dropHints, hintLike, putHint } from './hints.ts';
 import { NOTHING_MERGED, hasMore, joined, merges } from './joining.ts';
 import { walkOf } from './ring.ts';
 import type { DynamoConfig, DynamoRecord, DynamoState, Hint, Step, Version } from './types.ts';
@@ -61,7 +62,7 @@ export function stored(state: DynamoState, config: DynamoConfig, key: Key): Vers
 export function readable(state: DynamoState, config: DynamoConfig, key: Key): Version {
   const own = stored(state, config, key);
   if (isOwner(state, key, state.self)) return own;
-  const hinted = state.hints.filter(({ version }) => version.key === key);
+  const hinted = state.hints.list.filter(({ version }) => version.key === key);
   return newestOf([own, ...hinted.map(({ version }) => version)], config);
 }
 
@@ -121,7 +122,7 @@ export function storeHint(step: Step, absent: ReplicaId, version: Version): void
       ? members[(members.indexOf(absent) + 1) % members.length]!
       : absent;
   const { id } = version.value;
-  const known = state.hints.find((hint) => hint.owner === owner && isInPlaceOf(version, hint));
+  const known = hintLike(state.hints, owner, version);
   if (known !== undefined && !supersedes(version, known.version, config)) return;
   const kept = known ? newestOf([known.version, version], config) : version;
   const hint: Hint = { owner, version: kept, storedAt: now };
@@ -130,46 +131,14 @@ export function storeHint(step: Step, absent: ReplicaId, version: Version): void
   out.note({ kind: 'hint-stored', owner, key: version.key, version: id });
 }
 
-/** What merges needs one hint for an owner and a key; else a hint stands for one write. */
-const isInPlaceOf = (version: Version, { version: known }: Hint): boolean =>
-  merges(version) ? known.key === version.key : known.value.id === version.value.id;
-
-/** In place of the one it stands for, if any: an older stamp of it, or what it was joined with. */
 export function addHint(state: DynamoState, hint: Hint): void {
-  const { owner, version } = hint;
-  const old = state.hints.filter((known) => known.owner === owner && isInPlaceOf(version, known));
-  dropHints(
-    state,
-    owner,
-    old.map(({ version: known }) => nameOf(known)),
-  );
-  state.hints = appended(state.hints, hint);
+  putHint(state.hints, hint);
   keep(state, hint.version);
 }
 
-/** By what a hint is acknowledged: what has been joined to it since is still owed. */
-export const nameOf = ({ value }: Version): number => value.mark ?? value.id;
-
-/** Drops the hints of these names, and returns the versions that were there. */
-function dropHints(
-  state: DynamoState,
-  owner: ReplicaId,
-  names: readonly number[],
-): readonly VersionId[] {
-  const dropped = state.hints.filter(
-    (hint) => hint.owner === owner && names.includes(nameOf(hint.version)),
-  );
-  if (dropped.length > 0) state.hints = state.hints.filter((hint) => !dropped.includes(hint));
-  return dropped.map(({ version }) => version.value.id);
-}
-
-/** Forgets hints. Returns the versions that were there. */
-export function removeHints(
-  step: Step,
-  owner: ReplicaId,
-  ids: readonly number[],
-): readonly VersionId[] {
-  const removed = dropHints(step.state, owner, ids);
+/** Forgets hints. Returns those that were there. */
+export function removeHints(step: Step, owner: ReplicaId, ids: readonly number[]): readonly Hint[] {
+  const removed = dropHints(step.state.hints, owner, ids);
   // Losing this record only means handing hints over twice, which is harmless.
   if (removed.length > 0) step.out.persist({ kind: 'hints-removed', owner, ids }, false);
   return removed;
@@ -186,7 +155,7 @@ export function replay(state: DynamoState, record: DynamoRecord): void {
       addHint(state, record.hint);
       return;
     case 'hints-removed':
-      dropHints(state, record.owner, record.ids);
+      dropHints(state.hints, record.owner, record.ids);
       return;
     default:
       record satisfies never;
@@ -207,15 +176,21 @@ function keep(state: DynamoState, version: Version): void {
  * for its latest alone: however late older ones come by, they never take its place.
  */
 export function remember(state: DynamoState, version: Version): void {
-  const { value } = version;
-  const client = clientOf(value.id);
-  const known = state.remembered.get(client) ?? [];
-  if (known.some(({ value: { id } }) => id === value.id)) return;
-  const place = known.findLastIndex((older) => older.value.id < value.id) + 1;
-  state.remembered.set(client, known.toSpliced(place, 0, version).slice(-REMEMBERED_PER_CLIENT));
+  const { id } = version.value;
+  const client = clientOf(id);
+  let known = state.remembered.get(client);
+  if (!known) state.remembered.set(client, (known = []));
+  // In the order of their ids, and nearly always it is the latest.
+  let place = known.length;
+  while (place > 0 && known[place - 1]!.value.id > id) place -= 1;
+  if (place > 0 && known[place - 1]!.value.id === id) return;
+  if (place === known.length) known.push(version);
+  else known.splice(place, 0, version);
+  if (known.length > REMEMBERED_PER_CLIENT) known.shift();
 }
 
 /** The version that an earlier attempt of this operation made, if it passed here. */
 export function rememberedVersion(state: DynamoState, id: OperationId): Version | undefined {
-  return state.remembered.get(clientOf(id))?.find(({ value }) => value.id === id);
+  const latest = state.remembered.get(clientOf(id))?.findLast(({ value }) => value.id <= id);
+  return latest?.value.id === id ? latest : undefined;
 }

@@ -14,6 +14,7 @@ import type {
   Reply,
   Request,
   Value,
+  VersionId,
 } from '../../model.ts';
 import type { Level, Requirement } from './levels.ts';
 import type { DynamoNote } from './notes.ts';
@@ -125,6 +126,13 @@ export interface Hint {
   readonly version: Version;
   /** By the clock of the replica that keeps it. */
   readonly storedAt: Micros;
+}
+
+export interface Hints {
+  /** Oldest first. */
+  list: Hint[];
+  /** By owner and client, the latest write that was ever hinted: no later one can be in the list. */
+  readonly latest: Map<ClientId, VersionId>[];
 }
 
 /** A version that somebody is not known to have. */
@@ -304,8 +312,8 @@ export interface DynamoState {
   readonly store: Map<Key, Version>;
   /** Causal history of everything this replica ever held, by key. */
   readonly contexts: Map<Key, VersionVector>;
-  /** Oldest first; the list is replaced, never mutated. Separate from the store (§4.6). */
-  hints: readonly Hint[];
+  /** Separate from the store (§4.6). */
+  readonly hints: Hints;
   /** What others are not known to have; kept only where ages are told. The list is replaced, never mutated. */
   debts: readonly Debt[];
   /** By key and replica, what that is known to have; kept only where a kind of data goes by it. */
@@ -313,7 +321,7 @@ export interface DynamoState {
   /** By replica, up to when it vouches that all it wrote is here, by the steady clock. */
   readonly upTo: Micros[];
   /** The latest writes of each client that passed here; a retry is answered without a new stamp. */
-  readonly remembered: Map<ClientId, readonly Version[]>;
+  readonly remembered: Map<ClientId, Version[]>;
   /** The latest change of each client that was declined here: a retry gets the same answer. */
   readonly declined: Map<ClientId, Declined>;
   readonly coordinations: Map<OperationId, Coordination>;

@@ -4,7 +4,7 @@
  */
 import type { KindOf } from '../../data/record.ts';
 import { allWallets } from '../../data/wallet/record.ts';
-import { INITIAL } from '../../model.ts';
+import { INITIAL, isBare } from '../../model.ts';
 import type {
   Content,
   HeldVersion,
@@ -53,7 +53,7 @@ function outcomeOf(
   { kindOf, replica }: Under,
 ): Content | 'mismatch' | 'insufficient' {
   if (op.f === 'update') {
-    const at = { replica, id, client, ...(shown && { shown }) };
+    const at = shown ? { replica, id, client, shown } : { replica, id, client };
     return kindOf(op.key).change(seen, op.change, at) ?? 'insufficient';
   }
   if (op.f === 'cas') return op.expected === seen.id ? { data: op.data } : 'mismatch';
@@ -77,11 +77,13 @@ function applyOperation(state: Registers, request: Request, index: number, under
   const left = outcomeOf(request, op, seen, under);
   if (left === 'insufficient') return { outcome: 'declined', why: left, seen, answeredBy: NOBODY };
   if (left === 'mismatch') return { outcome: 'failed', why: left, seen, answeredBy: NOBODY };
-  state.cells.set(op.key, { value: { id, ...left }, index });
-  const { data, ...more } = left;
+  const { data } = left;
+  state.cells.set(op.key, { value: isBare(left) ? { id, data } : { id, ...left }, index });
   // A blind write asserts nothing about the value it replaced.
   if (data === null) return { outcome: 'ok', answeredBy: NOBODY };
   if (op.f === 'write') return { outcome: 'ok', data, answeredBy: NOBODY };
+  if (isBare(left)) return { outcome: 'ok', seen, data, answeredBy: NOBODY };
+  const { data: _, ...more } = left;
   return { outcome: 'ok', seen, data, ...more, answeredBy: NOBODY };
 }
 
