@@ -5,6 +5,7 @@ import { contentPolicy, workerPolicy } from './src/build/content-policy.ts';
 import { firstFrame } from './src/build/first-frame.ts';
 import { FIRST_LOAD } from './src/build/first-load.ts';
 import { offline } from './src/build/offline.ts';
+import { reactModules } from './src/build/react-modules.ts';
 import { SINGLE, singleConfig, singleFile } from './src/build/single-file.ts';
 
 /** Tests that put something else in the place of a module, which no other may meet. */
@@ -16,7 +17,7 @@ const APART = [
 
 const config: ViteUserConfig = {
   base: './',
-  plugins: [react(), firstFrame()],
+  plugins: [react(), reactModules(), firstFrame()],
   worker: { format: 'es' },
   build: {
     target: 'es2023',

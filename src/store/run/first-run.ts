@@ -1,5 +1,6 @@
 /** The run that a page begins with. */
 import type { Micros } from '../../engine/index.ts';
+import type { Beat } from '../state/state.ts';
 
 /**
  * Chosen so that the leader sits at BKC, in the north, before the first act, and nothing goes wrong
@@ -14,3 +15,6 @@ export const OPENING_LEADER = 'bkc';
 export const CURTAIN: Micros = 1_000_000;
 
 export const OPENING_SCENARIO = 'mumbai';
+
+/** The beats that play before a hand is asked for: what they do without is no part of the first load. */
+export const isPrelude = (beat: Beat | null): boolean => beat === 'hello' || beat === 'agree';

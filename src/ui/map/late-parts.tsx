@@ -7,16 +7,18 @@ import type { Late } from '../../store/page/late.ts';
 /** What opens on the map comes with the first touch, or with what is opened. */
 export const opened = late(() => import('./opened.tsx'));
 const ghost = late(() => import('./map-ghost.tsx'));
+export const drawnPlates = late(() => import('./plates.ts'));
 /** Where plates stand on a closer look. */
 export const closerPlates = late(() => import('../../view/zoomed-plates.ts'));
 
 /** One that could not be fetched is tried again when something else is wanted of it. */
-export function useFile<T>(file: Late<T>, wanted: unknown): T | null {
+export function useFile<T>(file: Late<T>, wanted: unknown, onMissing?: () => void): T | null {
   const [here, setHere] = useState(file.now);
   useEffect(() => {
-    if (wanted && !here) file.load().then(setHere, () => undefined);
-  }, [file, wanted, here]);
-  return here;
+    if (wanted && !here) file.load().then(setHere, () => onMissing?.());
+  }, [file, wanted, here, onMissing]);
+  // Whoever else fetched it meanwhile spares the render without it.
+  return here ?? file.now();
 }
 
 type OpenedProps = ComponentProps<Awaited<ReturnType<typeof opened.load>>['Opened']>;

@@ -5,11 +5,10 @@ import type { MapModel } from '../../view/map-model.ts';
 import type { Plates } from '../../view/plates.ts';
 import type { Washes } from '../../view/wash.ts';
 import { MapCables } from './map-cables.tsx';
-import { LateGhost } from './late-parts.tsx';
+import { LateGhost, drawnPlates, useFile } from './late-parts.tsx';
 import { MapLand, MapPatterns } from './map-land.tsx';
 import { MapPeople, MapTethers } from './map-people.tsx';
 import type { Tether } from './map-people.tsx';
-import { MapBubble, MapChips, MapCounter } from './map-plates.tsx';
 import type { BubblePart } from './map-plates.tsx';
 import { MapNodes, MapSigns } from './map-signs.tsx';
 import type { Sight } from './use-sight.ts';
@@ -60,6 +59,7 @@ export function MapScene(props: MapSceneProps) {
   const { layout } = sight;
   const { messagesRef, trailRef, bubbleRef } = props.targets;
   const ids = useId();
+  const drawn = useFile(drawnPlates, drawing || plates.chips.length > 0 || plates.counter !== null);
   const frame = {
     viewBox: `0 0 ${layout.width} ${layout.height}`,
     preserveAspectRatio: 'xMidYMid slice',
@@ -100,14 +100,16 @@ export function MapScene(props: MapSceneProps) {
         />
         <MapNodes layout={layout} dimmed={dimmed} />
         {props.onSigns}
-        <MapChips layout={layout} chips={plates.chips} ids={ids} />
-        {model.counter && plates.counter && (
-          <MapCounter layout={layout} counter={model.counter} rect={plates.counter} />
+        {drawn && <drawn.MapChips layout={layout} chips={plates.chips} ids={ids} />}
+        {drawn && model.counter && plates.counter && (
+          <drawn.MapCounter layout={layout} counter={model.counter} rect={plates.counter} />
         )}
         {props.ghost && asked.length > 0 && !drawing && (
           <LateGhost sight={sight} fibres={asked} still={props.still} />
         )}
-        <g ref={bubbleRef}>{bubble && <MapBubble layout={layout} parts={bubble} ids={ids} />}</g>
+        <g ref={bubbleRef}>
+          {drawn && bubble && <drawn.MapBubble layout={layout} parts={bubble} ids={ids} />}
+        </g>
       </svg>
       <canvas ref={trailRef} className="map-layer map-upper" aria-hidden="true" />
     </>

@@ -8,8 +8,8 @@ import type { MapLayout } from '../../view/layout.ts';
 import type { DotModel } from '../../view/map-model.ts';
 import { paintMessages, paintTrail, routesOf } from '../../view/paint.ts';
 import type { Palette, Routes } from '../../view/paint.ts';
-import { bubbleCorner } from '../../view/plates.ts';
 import { readPalette } from './palette.ts';
+import { drawnPlates } from './late-parts.tsx';
 import type { Stroke } from './use-stroke.ts';
 
 /** One instant to paint. A changed `epoch` (after a scrub or restart) clears the crosses at once. */
@@ -73,9 +73,10 @@ const moveBubble = (input: PainterInput, bubble: SVGGElement | null): void => {
   const held = input.stroke.current();
   const tip = held?.line.at(-1);
   const plate = bubble?.querySelector<SVGGElement>('.map-bubble');
-  if (!bubble || !plate || !held || !tip) return;
+  const plates = drawnPlates.now();
+  if (!bubble || !plate || !plates || !held || !tip) return;
   const size = { width: Number(plate.dataset['width']), height: Number(plate.dataset['height']) };
-  const { x, y } = bubbleCorner(input.layout, size, tip, input.cuts, held.pointer);
+  const { x, y } = plates.bubbleCorner(input.layout, size, tip, input.cuts, held.pointer);
   bubble.setAttribute('transform', `translate(${x.toFixed(1)} ${y.toFixed(1)})`);
 };
 

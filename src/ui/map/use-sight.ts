@@ -3,13 +3,12 @@ import { useEffect, useMemo, useState } from 'react';
 import type { Rect } from '../../view/geometry.ts';
 import type { MapLayout } from '../../view/layout.ts';
 import type { MapModel } from '../../view/map-model.ts';
-import { placePlates } from '../../view/plates.ts';
 import type { Plates } from '../../view/plates.ts';
 import { isWhole } from '../../view/view.ts';
 import type { View } from '../../view/view.ts';
 import type { WashGroup, Washes, washesOf } from '../../view/wash.ts';
 import { zoomedLayout, zoomedWashes } from '../../view/zoomed.ts';
-import { closerPlates, useFile } from './late-parts.tsx';
+import { closerPlates, drawnPlates, useFile } from './late-parts.tsx';
 
 export interface Sight {
   readonly whole: MapLayout;
@@ -74,6 +73,8 @@ const useRestedView = (view: View): View => {
   return isWhole(view) ? view : rested;
 };
 
+const NO_PLATES: Plates = { chips: [], counter: null };
+
 /** Places of chips and counter; computed again only when their words differ or the view rests. */
 export const usePlates = (
   { whole, view, layout }: Sight,
@@ -83,6 +84,7 @@ export const usePlates = (
 ): Plates => {
   const rested = useRestedView(view);
   const closer = useFile(closerPlates, !isWhole(view));
+  const drawn = useFile(drawnPlates, chips.length + (counter ? 1 : 0));
   const leaders = signs.filter(({ leader }) => leader).map(({ host }) => host);
   const key = JSON.stringify([{ chips, counter }, leaders, reserved]);
   const placed = useMemo(() => {
@@ -91,9 +93,9 @@ export const usePlates = (
       string[],
       Rect[],
     ];
-    const plates = placePlates(whole, model, flags, kept);
+    const plates = drawn?.placePlates(whole, model, flags, kept) ?? NO_PLATES;
     return { host: model.counter?.host, flags, kept, plates };
-  }, [whole, key]);
+  }, [drawn, whole, key]);
   const corner = JSON.stringify(button);
   const settled = useMemo(() => {
     const { host, flags, kept, plates } = placed;

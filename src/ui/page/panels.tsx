@@ -6,7 +6,7 @@ import type { Panel } from '../../store/state/state.ts';
 import type { WordsLanguage } from '../../words/load.ts';
 import { loadMetersOfBoard } from '../panels/meters/late-meters.ts';
 import { loadMoment } from '../proof/use-moment.ts';
-import { closerPlates, opened } from '../map/late-parts.tsx';
+import { closerPlates, drawnPlates, opened } from '../map/late-parts.tsx';
 import { useApp, useShell } from '../base/context.ts';
 import { fetchLate } from '../base/late.ts';
 import type { Load } from '../base/late.ts';
@@ -14,6 +14,7 @@ import { AT_ONCE, PanelBefore, wayTo } from '../base/panel/before.ts';
 import type { Way } from '../base/panel/before.ts';
 import { LatePanel } from '../base/panel/late-panel.tsx';
 import { notices } from './toast/toast.tsx';
+import { board } from './verdict/verdict-place.tsx';
 
 const loads = new Map<Panel, Load<ComponentType>>();
 
@@ -26,7 +27,11 @@ function loadOf(id: Panel): Load<ComponentType> {
 
 /** Fetches the panels, and what else free play shows, before one is asked for. */
 export async function fetchPanels(language: WordsLanguage): Promise<void> {
-  const { TOGETHER, SENTENCES } = await import('../panels/all.ts');
+  const [{ TOGETHER, SENTENCES }] = await Promise.all([
+    import('../panels/all.ts'),
+    drawnPlates.load(),
+    board.load(),
+  ]);
   const panels = TOGETHER.map((id) => fetchLate(loadOf(id), language));
   const parts = [...SENTENCES, loadMoment, loadMetersOfBoard] as const;
   await Promise.all([

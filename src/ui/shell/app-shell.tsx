@@ -12,7 +12,7 @@ import { Rule } from '../page/rule/rule.tsx';
 import { Toast } from '../page/toast/toast.tsx';
 import { Corner, Top } from '../page/top/top.tsx';
 import { Trouble } from '../page/trouble/trouble.tsx';
-import { Verdict } from '../page/verdict/verdict.tsx';
+import { VerdictPlace } from '../page/verdict/verdict-place.tsx';
 import { useAbout } from '../base/about.ts';
 import type { LoadOwn } from '../base/about.ts';
 import { Shell, useActions, useApp, useShell, useWords } from '../base/context.ts';
@@ -157,7 +157,7 @@ function Stage({ map }: { readonly map: ReactNode }) {
             </div>
             {own ? <own.Phones /> : <Phones />}
             <div className={come.verdict ? 'part-verdict' : 'part-verdict later'}>
-              {own ? <own.Verdict /> : <Verdict />}
+              {own ? <own.Verdict /> : <VerdictPlace />}
             </div>
           </section>
         </>

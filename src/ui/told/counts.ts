@@ -6,7 +6,7 @@ import { placeName } from '../../words/names.ts';
 import type { MarkKind } from '../base/icons/icons.tsx';
 import { rivalsAmong } from './evidence.ts';
 import { cityIn, hasTornCities, sideName } from './sides.ts';
-import { homeOf } from './where.ts';
+import { askedHost, homeOf } from './where.ts';
 
 export interface AnsweredRow {
   readonly id: string;
@@ -55,12 +55,6 @@ export function answeredRows(words: Messages, state: Seen): readonly AnsweredRow
     return rowOf(city, name, operations);
   });
 }
-
-/** The host whose copy was asked: a phone may have been moved since, or before. */
-export const askedHost = (
-  { services }: Seen['scenario'],
-  { service, replica }: Pick<OperationRecord, 'service' | 'replica'>,
-): string => services[service]?.hosts[replica] ?? '';
 
 function rowOf(id: string, name: string, operations: readonly OperationRecord[]): AnsweredRow {
   const answered = operations.filter(isAnswered).length;

@@ -1,5 +1,5 @@
 /** Where a phone is now: at home, or at the place it was moved to. */
-import type { ClientSettings } from '../../engine/index.ts';
+import type { ClientSettings, OperationRecord } from '../../engine/index.ts';
 import type { State } from '../../store/state/state.ts';
 import type { Messages } from '../../words/en.ts';
 import { homeName, placeName } from '../../words/names.ts';
@@ -8,6 +8,12 @@ import { livesAsDrawn } from './drawn-stage.ts';
 /** Where somebody lives, by name: the opening's people have a home, whoever bears their names a place. */
 export const homeOf = (words: Messages, client: ClientSettings): string =>
   livesAsDrawn(client) ? homeName(words, client.id, client.site) : placeName(words, client.site);
+
+/** The host whose copy was asked: a phone may have been moved since, or before. */
+export const askedHost = (
+  { services }: State['scenario'],
+  { service, replica }: Pick<OperationRecord, 'service' | 'replica'>,
+): string => services[service]?.hosts[replica] ?? '';
 
 interface Whereabouts {
   /** The host it was moved to; null = it is at home. */

@@ -7,7 +7,7 @@ import { personInitial, personName } from '../../../words/names.ts';
 import { levelsInForce } from '../../told/caption-text.ts';
 import { Mark, RuleIcon, ToolIcon } from '../../base/icons/icons.tsx';
 import { LiveMap } from '../map/map-wiring.tsx';
-import { askedHost } from '../../told/counts.ts';
+import { askedHost } from '../../told/where.ts';
 import { ticketText } from '../../told/phone-text.ts';
 import { useMoment } from '../../proof/use-moment.ts';
 import { Replaying } from '../../base/replaying.tsx';

@@ -22,7 +22,6 @@ import {
   violationText,
 } from '../../told/evidence.ts';
 import type { Case } from '../../told/evidence.ts';
-import './verdict.css';
 
 const STATIONS = 3;
 /** Letters that fit on one line of the board at rest; a longer sentence is set smaller. */

@@ -1,0 +1,32 @@
+/** Every script that the page asks for by itself, up to the opening's first payment, counts against one budget. */
+import { readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
+import { GOALS } from '../../src/cli/bench/rows.ts';
+import { en } from '../../src/words/en.ts';
+import { expect, test } from './steps/test.ts';
+
+const bytesOf = (path: string): number =>
+  gzipSync(readFileSync(new URL(`../../dist${path}`, import.meta.url)), { level: 9 }).length;
+
+test('the first load is within its budget, worker included', async ({ page, context }) => {
+  const scripts = new Set<string>();
+  context.on('request', (request) => {
+    const { pathname } = new URL(request.url());
+    if (pathname.endsWith('.js')) scripts.add(pathname);
+  });
+  await page.goto('/');
+  // Only a worker that runs can have answered.
+  await expect(page.locator('.ticket').first()).toBeAttached();
+  const sizes = [...scripts].map((path) => [path, bytesOf(path)] as const);
+  const total = sizes.reduce((sum, [, bytes]) => sum + bytes, 0);
+  expect([...scripts]).toContainEqual(expect.stringContaining('engine.worker'));
+  expect(total, sizes.join('\n')).toBeLessThanOrEqual(GOALS.P9.budget * 1000);
+});
+
+test('a network that fails right after it is named as the cause @prove', async ({ page }) => {
+  await page.route(/assets\/(?!index-|engine\.worker-)/, (route) => route.abort());
+  await page.goto('/');
+  await expect(page.locator('.ticket').first()).toBeAttached();
+  await page.getByRole('button', { name: en.buttons.skip, exact: true }).click();
+  await expect(page.getByText(en.notices.notFetched)).toBeVisible();
+});
