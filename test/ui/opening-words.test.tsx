@@ -1,5 +1,5 @@
 /** What the opening says, beat by beat, in every language, from the run that really happened. */
-import { screen } from '@testing-library/react';
+import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import type { Beat, Language, State } from '../../src/store/state/state.ts';
 import { captionText } from '../../src/ui/told/caption-text.ts';
@@ -7,6 +7,8 @@ import { openHouse } from './house.tsx';
 import type { House } from './house.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
+
+const SOON = { timeout: 60_000 };
 
 /** Lines may not break before an amount; what is said is the same. */
 const caption = () =>
@@ -115,5 +117,30 @@ describe('the opening', () => {
       return state.asked === 'doors';
     });
     expect(Object.keys(labels)).toEqual(['cut', 'ask', 'rule', 'repair', 'settled']);
+  });
+});
+
+describe('the opening’s bets', () => {
+  it('stand while nothing is asked, and are marked by the run', async () => {
+    const house = await openHouse({});
+    const goOn = (to: Beat): void => {
+      while (house.state().beat !== to) {
+        house.until(({ asked, beat }) => asked !== null || beat === to);
+        if (house.state().beat !== to) act(() => house.theatre.app.actions.proceed());
+      }
+    };
+    const bet = async (question: string, name: string) => {
+      const options = within(await screen.findByRole('group', { name: question }, SOON));
+      fireEvent.click(options.getByRole('button', { name }));
+    };
+    goOn('refused');
+    await bet('Will it be paid?', 'Yes');
+    house.until(({ facts }) => Boolean(facts?.asha?.outcome));
+    await screen.findByText('You said: Yes. The run says: No.', {}, SOON);
+    expect(screen.queryByRole('group', { name: 'Will it be paid?' })).toBeNull();
+    goOn('verdict');
+    await bet('What will be left?', '₹200');
+    goOn('settled');
+    await screen.findByText('You were right: ₹200.', {}, SOON);
   });
 });

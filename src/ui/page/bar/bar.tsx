@@ -28,6 +28,9 @@ const loadRoom: Load<ComponentType> = async () => (await import('../end/room-vie
 /** What each press led to, where the opening is told hop by hop. */
 const loadHops: Load<ComponentType> = async () => (await import('../caption/hop-told.tsx')).HopTold;
 
+/** A hall bets by its talks. */
+const loadBet: Load<ComponentType> = async () => (await import('./opening-bet.tsx')).OpeningBet;
+
 const HASH_SHOWN = 4;
 
 export function Bar() {
@@ -110,6 +113,8 @@ function OpeningBar() {
   // On wide screens the asked-for thing itself pulses: the phone's button and the rule's part.
   const elsewhere = asked === 'pay' || asked === 'rule';
   const over = asked === 'doors';
+  const room = useScreen((state) => state.room);
+  const bet = useLate(canUndo && !room ? loadBet : null);
   return (
     <>
       {!over && (
@@ -131,6 +136,7 @@ function OpeningBar() {
         className="only-wide"
         onClick={actions.startAgain}
       />
+      {!room && bet && createElement(bet)}
       {label !== null && (
         // Its own element for each thing asked: a press that began on one label ends on no other.
         <button

@@ -43,6 +43,14 @@ export const en = {
     end: 'While the network is cut you can have every question answered, or every answer right.',
     endNot: 'Not both. That is CAP.',
   },
+  bets: {
+    paid: 'Will it be paid?',
+    left: 'What will be left?',
+    yes: 'Yes',
+    no: 'No',
+    right: (p: { right: string }) => `You were right: ${p.right}.`,
+    wrong: (p: { said: string; right: string }) => `You said: ${p.said}. The run says: ${p.right}.`,
+  },
   buttons: {
     next: 'Next',
     skip: 'Skip',

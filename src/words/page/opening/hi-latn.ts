@@ -42,6 +42,14 @@ export const hiLatn: OpeningMessages = {
     end: 'Jab tak network kata hai, ya toh har sawaal ka jawab milega, ya har jawab sahi hoga.',
     endNot: 'Dono nahi. Yahi CAP hai.',
   },
+  bets: {
+    paid: 'Payment hoga?',
+    left: 'Kitna bachega?',
+    yes: 'Haan',
+    no: 'Nahi',
+    right: (p) => `Aapne sahi kaha: ${p.right}.`,
+    wrong: (p) => `Aapne kaha: ${p.said}. Run mein hua: ${p.right}.`,
+  },
   buttons: {
     next: 'Aage',
     skip: 'Skip',

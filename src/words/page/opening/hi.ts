@@ -41,6 +41,14 @@ export const hi: OpeningMessages = {
     end: 'जब तक नेटवर्क कटा है, या तो हर सवाल का जवाब मिलेगा, या हर जवाब सही होगा।',
     endNot: 'दोनों नहीं। यही CAP है।',
   },
+  bets: {
+    paid: 'पेमेंट होगा?',
+    left: 'कितना बचेगा?',
+    yes: 'हाँ',
+    no: 'नहीं',
+    right: (p) => `आपने सही कहा: ${p.right}।`,
+    wrong: (p) => `आपने कहा: ${p.said}। रन में हुआ: ${p.right}।`,
+  },
   buttons: {
     next: 'आगे',
     skip: 'स्किप',
