@@ -16,6 +16,7 @@
  *  20 message   deed, class, from, to, relayed, client, operation, nth, duration
  *  21 replace   client, key, amount
  *  22 act       client, key, which of the acts of the key's kind, its fields in their order...
+ *  23 answer    client, count (0 or 1), what it tells...
  *
  * A share of `set` is counted in millionths. Of a message, hosts and client are counted from 1; 0 = none.
  * A text in an act's fields is its length, and its UTF-16 units.
@@ -93,6 +94,11 @@ function pack(intervention: Intervention, scenario: Scenario): number[] {
     }
     case 'message':
       return packMessage(intervention, scenario, hostAt);
+    case 'answer': {
+      const { client, tells } = intervention;
+      const position = scenario.clients.findIndex(({ id }) => id === client);
+      return tells === undefined ? [23, position, 0] : [23, position, 1, tells];
+    }
     case 'invoke':
       return packInvoke(intervention, scenario);
   }
@@ -319,6 +325,12 @@ function unpackFault(
       return unpackMessage(at, reader, scenario);
     case 22:
       return unpackAct(at, reader, scenario);
+    case 23: {
+      const client = reader.idOf(clients);
+      const [tells, ...more] = reader.many(reader.next());
+      if (more.length > 0) return null;
+      return { kind: 'answer', at, client, ...(tells !== undefined && { tells }) };
+    }
     default:
       return null;
   }

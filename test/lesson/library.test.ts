@@ -141,10 +141,10 @@ describe('beat the theorem', () => {
     expect(lost).toEqual([
       [true, 500, 'C', ''],
       [true, 100, '', 'C'],
-      [true, null, 'check', 'check'],
-      [false, 500, 'payment', ''],
-      [false, 100, 'C payment', 'C'],
-      [false, null, 'payment check', 'check'],
+      [true, null, 'ravi', 'ravi'],
+      [false, 500, 'asha', ''],
+      [false, 100, 'C asha', 'C'],
+      [false, null, 'asha ravi', 'ravi'],
     ]);
   });
 

@@ -67,6 +67,7 @@ const HANDS: readonly Hand[] = [
   { kind: 'move', client: 'asha', host: 'vashi' },
   { kind: 'members', service: 'main', hosts: ['bkc', 'vashi', 'andheri'] },
   { kind: 'switch', service: 'main', mode: 'ap' },
+  { kind: 'answer', client: 'ravi', tells: 100 },
   ...(['drop', 'double', 'hold', 'release'] as const).flatMap((deed) =>
     MESSAGES.map((message): Hand => ({ kind: 'message', deed, message })),
   ),

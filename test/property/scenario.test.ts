@@ -229,6 +229,7 @@ describe('a bad scenario is refused by kind and field', () => {
     [{ kind: 'members', service: 'main', hosts: [] }, 'out-of-range', 'hosts'],
     [{ kind: 'switch', service: 'other', mode: 'ap' }, 'unknown-reference', 'service'],
     [{ kind: 'switch', service: 'main', mode: 'ca' }, 'wrong-type', 'mode'],
+    [{ kind: 'answer', client: 'meera' }, 'unknown-reference', 'client'],
     [{ kind: 'earthquake' }, 'wrong-type', 'kind'],
   ])('an act that does not fit is refused with its field: %o', (act, kind, field) => {
     const timeline = [{ at: 1000, ...act }];

@@ -114,6 +114,9 @@ const intervention: fc.Arbitrary<Intervention> = fc
       service: fc.constant('main'),
       mode: fc.constantFrom('cp' as const, 'ap' as const, 'tunable' as const),
     }),
+    fc
+      .tuple(time, fc.constantFrom({}, { tells: 0 }, { tells: -5 }))
+      .map(([at, told]) => ({ kind: 'answer' as const, at, client: 'ravi', ...told })),
     fc.record({
       kind: fc.constant('move' as const),
       at: time,

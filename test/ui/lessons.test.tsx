@@ -4,7 +4,9 @@ import { describe, expect, it, vi } from 'vitest';
 import { LESSONS } from '../../src/engine/index.ts';
 import type { Lesson } from '../../src/engine/index.ts';
 import { LANGUAGES, encodeLink } from '../../src/share/link.ts';
+import { keptDraft } from '../../src/store/lesson/kept.ts';
 import { fragmentOf } from '../../src/store/lesson/links.ts';
+import { draftOf } from '../../src/store/lesson/maker.ts';
 import { playerOf } from '../../src/store/lesson/player.ts';
 import { builtInLesson, stopsOf } from '../../src/store/lesson/talks.ts';
 import { SYSTEMS } from '../../src/store/run/systems.ts';
@@ -202,7 +204,7 @@ describe('an exercise', () => {
       ['₹500', '₹100', 'No answer'].map((second) => {
         answer('Mumbai tells Asha', first);
         answer('Delhi tells Ravi', second);
-        const worlds = [...document.querySelectorAll('.lesson-worlds p')];
+        const worlds = [...document.querySelectorAll('.lesson-worlds button')];
         return worlds
           .map(({ textContent }) => textContent.match(/[CA](?= is lost)/g)?.join('') ?? '-')
           .join(' ');
@@ -210,6 +212,29 @@ describe('an exercise', () => {
     );
     expect(lost).toEqual(['C -', '- C', 'A A', 'A -', 'CA C', 'A A']);
     expect(screen.getByText('None is without fault.')).toBeVisible();
+  });
+
+  it('plays such answers on the map, in either world, and keeps them in the link', async () => {
+    const { house, app, start } = await openClass();
+    await start(builtInLesson('beat')!, 4);
+    click('Paid');
+    click('₹100');
+    const told = () => {
+      house.until(({ playhead, stopAt }) => playhead === stopAt);
+      house.settle();
+      const { operations, verdict } = house.state().slice;
+      return [verdict, ...operations.map(({ data, seen }) => data ?? seen?.data)];
+    };
+    expect(button(/If Asha does not/)).toHaveAttribute('aria-pressed', 'true');
+    expect(told()).toEqual(['violated', 100]);
+    click(/If Asha pays/);
+    expect(told()).toEqual(['ok', 100, 100]);
+    act(() => app.save());
+    const { fragment } = house.theatre.address;
+    cleanup();
+    await openClass({ fragment });
+    for (const name of ['Paid', '₹100', /If Asha pays/])
+      expect(button(name)).toHaveAttribute('aria-pressed', 'true');
   });
 });
 
@@ -295,6 +320,9 @@ it('a teacher makes a lesson of her run, and a pupil opens it in another languag
   click('Leave lesson');
   expect(await screen.findByLabelText('Title', {}, SOON)).toHaveValue('<b>South</b> {x}');
   expect(house.state().run.interventions).toEqual(interventions);
+  const { run } = house.state();
+  expect(keptDraft(app.storage, run)).toEqual(draftOf(app).getState());
+  expect(keptDraft(app.storage, { ...run, seed: run.seed + 1 })).toBeNull();
   cleanup();
 
   const pupil = await openClass({ fragment, language: 'hi' });

@@ -5,6 +5,7 @@
  *   drop      dies where it is; unlike what the weather takes, nobody sends it again
  *   hold      goes on to its receiver and waits there; others of its connection overtake it
  *   double    leaves its sender once more, with weather of its own, and arrives twice
+ *   answer    a request is answered by a person: stand-in.ts
  *
  * Some messages must not take effect twice: an answer, and what copies pass on for a client, since a refusal
  * of it is final. Their connections see to it: of two that are the same the first to come is let in.
@@ -17,7 +18,8 @@ import { isRelayed } from './letters.ts';
 import type { Mail } from './mail.ts';
 import type { ClientPort, Flight } from './ports.ts';
 import type { Replica } from './replica.ts';
-import type { MessageAct } from './spec.ts';
+import type { AnswerAct, MessageAct } from './spec.ts';
+import { StandIn } from './stand-in.ts';
 import { TRACED } from './trace.ts';
 import { deathOn, Transit } from './transit.ts';
 
@@ -44,6 +46,7 @@ const TWICE = 0x51;
 
 export class Interception {
   private readonly port: InterceptionPort;
+  private readonly standIn: StandIn;
   /** By number of a message that is held, or will be once it has come: until when. */
   private stopped: ReadonlyMap<number, Micros>;
   /** Those of them that have come. */
@@ -60,6 +63,7 @@ export class Interception {
 
   constructor(port: InterceptionPort, original?: Interception) {
     this.port = port;
+    this.standIn = new StandIn(port, original?.standIn);
     this.stopped = original?.stopped ?? new Map();
     this.held = original?.held.map((transit) => transit.clone()) ?? [];
     this.awaited = original?.awaited ?? [];
@@ -95,14 +99,16 @@ export class Interception {
   }
 
   /** Whether it would change anything now. */
-  changes(act: MessageAct): boolean {
+  changes(act: MessageAct | AnswerAct): boolean {
+    if (act.kind === 'answer') return this.standIn.changes(act);
     const transit = this.find(act);
     if (!transit) return false;
     if (act.deed === 'hold') return !this.holds(transit);
     return act.deed !== 'release' || this.holds(transit);
   }
 
-  carryOut(act: MessageAct): void {
+  carryOut(act: MessageAct | AnswerAct): void {
+    if (act.kind === 'answer') return this.standIn.carryOut(act);
     const { core, clients } = this.port;
     const transit = this.find(act);
     core.traced(TRACED.message, transit?.id ?? -1);
@@ -120,6 +126,10 @@ export class Interception {
 
   /** A message has come to its receiver. True: it is not let in, or not yet. */
   keeps(transit: Transit): boolean {
+    return this.stops(transit) || this.standIn.takes(transit);
+  }
+
+  private stops(transit: Transit): boolean {
     if (this.awaited.length + this.stopped.size + this.same.size === 0) return false;
     const act = this.awaited.find((one) => this.isMeant(one, transit));
     if (act) {
@@ -189,7 +199,7 @@ export class Interception {
     if (!this.takeOut(transit)) return;
     transit.fate = 'flying';
     transit.dueAt = this.port.core.now;
-    if (!this.isRepeat(transit)) this.port.arrive(transit);
+    if (!this.isRepeat(transit) && !this.standIn.takes(transit)) this.port.arrive(transit);
   }
 
   /** Of several that are the same the first is let in; the others come, and nobody hears of them. */

@@ -316,6 +316,7 @@ export class Kernel implements ClientOut {
       case 'switch':
         return this.switchMode(act);
       case 'message':
+      case 'answer':
         return this.interception?.carryOut(act);
       case 'invoke':
         core.traced(TRACED.invoke, act.client);

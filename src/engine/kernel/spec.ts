@@ -135,7 +135,17 @@ export type ResolvedIntervention =
       readonly client: ClientId;
       readonly act: unknown;
     }
-  | MessageAct;
+  | MessageAct
+  | AnswerAct;
+
+/** A person answers a client's next request. */
+export interface AnswerAct {
+  readonly kind: 'answer';
+  readonly at: Micros;
+  readonly client: ClientId;
+  /** The number that a read is told; null: whatever is asked for is refused. */
+  readonly tells: number | null;
+}
 
 /** What a hand does to one message, and to which: as a scenario names it. */
 export interface MessageAct {

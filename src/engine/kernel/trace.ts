@@ -32,6 +32,7 @@ export const TRACED = {
   members: 23,
   switch: 24,
   message: 25,
+  answer: 26,
 } as const;
 
 /** Kinds and keys are few; digests are not worth remembering. */

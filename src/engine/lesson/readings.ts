@@ -15,7 +15,7 @@ import { readingOf } from './names.ts';
 import type { ReadingKind } from './names.ts';
 import type { Sitting } from './scenes.ts';
 import type { ReadingValue, Readings } from './types.ts';
-import { faultless } from './worlds.ts';
+import { faultless, stakesIn } from './worlds.ts';
 import type { Stakes } from './worlds.ts';
 
 /** A run where it stands, and the service that is read. */
@@ -125,12 +125,9 @@ function largestSide(seen: Observed): number {
   return Math.max(...sizes.map(({ length }) => length));
 }
 
-/** The first balance and the first payment of this run, or of the one that was left; null: nobody paid. */
-export function stakesOf(seen: Observed, left: Observed | null): Stakes | null {
-  const amount = [...seen.history, ...(left?.history ?? [])].map(paidBy).find(Boolean);
-  const balance = seen.simulation.begins(seen.service, seen.key).data;
-  return amount === undefined || balance === null ? null : { balance, amount };
-}
+/** Of this run, or else of the one that was left. */
+export const stakesOf = (seen: Observed, left: Observed | null): Stakes | null =>
+  stakesIn(seen.simulation) ?? (left && stakesIn(left.simulation));
 
 function unfaulted(seen: Observed, left: Observed | null) {
   const stakes = stakesOf(seen, left);

@@ -23,6 +23,9 @@ const written = (act: Intervention): string =>
       : value,
   );
 
+export const haveSameActs = (a: Run, b: Run): boolean =>
+  a.interventions.map(written).join() === b.interventions.map(written).join();
+
 const valuesOf = (settings: readonly Setting[]) =>
   new Map(settings.map(({ path, value }) => [path, value]));
 

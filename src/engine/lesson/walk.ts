@@ -10,8 +10,8 @@ import { cellsOf, withSettings } from './rules.ts';
 import { scenesOf } from './scenes.ts';
 import type { Scene, Sitting } from './scenes.ts';
 import type { Exercise, Lesson, LessonStep, Readings } from './types.ts';
-import { answersTo, judgeWorlds } from './worlds.ts';
-import type { Answers, Stakes, WorldJudged } from './worlds.ts';
+import { judgeAnswers } from './worlds.ts';
+import type { Judged, Stakes } from './worlds.ts';
 
 /** Brings runs to their moments; goes on from the last one where the next has the same past. */
 export class Runner {
@@ -57,11 +57,11 @@ export class Reader {
 }
 
 /** All answers that a person can give for two machines, each judged in both worlds. */
-export interface Desk extends Stakes {
-  readonly judged: readonly {
-    readonly answers: Answers;
-    readonly worlds: readonly WorldJudged[];
-  }[];
+export interface Desk {
+  /** The client who pays, and the one who then asks. */
+  readonly payer: string;
+  readonly asker: string;
+  readonly judged: readonly Judged[];
 }
 
 /** A step at its end. */
@@ -77,8 +77,9 @@ export interface Marked {
 
 const deskOf = (stakes: Stakes | null): Desk | null =>
   stakes && {
-    ...stakes,
-    judged: answersTo(stakes).map((answers) => ({ answers, worlds: judgeWorlds(stakes, answers) })),
+    payer: stakes.payment.client,
+    asker: stakes.check.client,
+    judged: judgeAnswers(stakes),
   };
 
 export function markStep(step: LessonStep, scene: Scene, reader = new Reader()): Marked {

@@ -38,6 +38,10 @@ export function payeesOf(service: ServiceSettings): readonly Key[] {
 export const needsLog = (service: ServiceSettings): boolean =>
   Object.keys(service.initial).some((key) => kindsOf(service)(key).told !== undefined);
 
+/** Whether all its keys hold a plain number, which a person can tell in a machine's place. */
+export const tellsNumbers = ({ keys = {} }: Pick<ServiceSettings, 'keys'>): boolean =>
+  Object.keys(keys).length === 0;
+
 /** `path`: where the change stands. */
 export function checkChange(
   service: ServiceSettings,
@@ -71,10 +75,14 @@ export function refusedBy(
   asked: Intervention,
 ): string | null {
   if (asked.kind === 'switch') return needsLog(services[asked.service]!) ? asked.service : null;
-  if (asked.kind !== 'invoke' || asked.act.kind === 'check') return null;
-  const { client, act } = asked;
-  const service = services[clients.find(({ id }) => id === client)?.service ?? ''];
-  return service && checkChange(service, act.key, act.change, '') ? act.key : null;
+  if (asked.kind !== 'invoke' && asked.kind !== 'answer') return null;
+  const name = clients.find(({ id }) => id === asked.client)?.service ?? '';
+  const service = services[name];
+  if (!service) return null;
+  if (asked.kind === 'answer')
+    return asked.tells === undefined || tellsNumbers(service) ? null : name;
+  const { act } = asked;
+  return act.kind === 'change' && checkChange(service, act.key, act.change, '') ? act.key : null;
 }
 
 function checkFields(

@@ -3,7 +3,7 @@ import { checkIds, contradiction, unknown } from '../format/checks.ts';
 import type { Refused } from '../format/checks.ts';
 import { LIMITS } from '../format/limits.ts';
 import { refused } from '../format/problem.ts';
-import { checkChange, needsLog } from './acts.ts';
+import { checkChange, needsLog, tellsNumbers } from './acts.ts';
 import type { Names } from './names.ts';
 import { parseSetPath, SHARES } from './set-path.ts';
 import type { SetWhat } from './set-path.ts';
@@ -62,6 +62,7 @@ function checkIntervention(
       return checkMessage(act.message, `${path}.message`, names);
     case 'move':
     case 'invoke':
+    case 'answer':
       return checkClientAct(act, path, scenario, names);
   }
 }
@@ -115,7 +116,7 @@ function checkSet(
 }
 
 function checkClientAct(
-  act: Extract<Intervention, { kind: 'invoke' | 'move' }>,
+  act: Extract<Intervention, { kind: 'invoke' | 'move' | 'answer' }>,
   path: string,
   scenario: Scenario,
   names: Names,
@@ -127,6 +128,11 @@ function checkClientAct(
     return service?.hosts.includes(act.host)
       ? null
       : unknown('service-host', act.host, `${path}.host`);
+  }
+  if (act.kind === 'answer') {
+    return act.tells === undefined || (service && tellsNumbers(service))
+      ? null
+      : contradiction(`${path}.tells`, 'either', `services.${client.service}.keys`);
   }
   const asked = act.act;
   if (!service || !Object.hasOwn(service.initial, asked.key))

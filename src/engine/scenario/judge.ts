@@ -53,6 +53,7 @@ export function changesSomething(
     case 'switch':
       return act.mode !== modeOf(act.service);
     case 'message':
+    case 'answer':
       return kernel.touched?.changes(act) ?? false;
     case 'invoke':
       return clients.openOperation(act.client) === null;

@@ -18,9 +18,10 @@ const BEYOND_PLAIN: ReadonlySet<Intervention['kind']> = new Set([
   'storm',
   'set',
   'message',
+  'answer',
 ]);
 
-/** Whether an act asks for more than plain Raft: other members, another mode, messages that are sent again or stopped. */
+/** Whether an act asks for more than plain Raft: other members, another mode, messages that are sent again, stopped or answered. */
 export const needsWhole = ({ kind }: Pick<Intervention, 'kind'>): boolean => BEYOND_PLAIN.has(kind);
 
 /**

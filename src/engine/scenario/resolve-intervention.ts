@@ -98,6 +98,10 @@ function resolve(
       return resolveMove(scenario, act);
     case 'message':
       return resolveMessage(scenario, act);
+    case 'answer': {
+      const client = position(scenario.clients, act.client);
+      return { kind: 'answer', at, client, tells: act.tells ?? null };
+    }
     case 'members': {
       const services = Object.keys(scenario.services);
       const service = services.indexOf(act.service);

@@ -256,6 +256,7 @@ export const intervention: v.GenericSchema<unknown, Intervention> = v.variant('k
     }),
     duration: v.exactOptional(at),
   }),
+  v.strictObject({ kind: v.literal('answer'), at, client: id, tells: v.exactOptional(rupees) }),
 ]);
 
 const invariant = v.strictObject({

@@ -339,6 +339,8 @@ export type Intervention =
    * or paused does it when it is back. What is open at that moment fails (a check) or is unknown.
    */
   | { kind: 'switch'; at: Micros; service: string; mode: Mode }
+  /** A person refuses the client's next request in its machine's place, or `tells` its next read a number. */
+  | { kind: 'answer'; at: Micros; client: string; tells?: number }
   /**
    * What a hand does to one message. drop: it dies where it is, and nobody sends it again. double: it is
    * sent once more. hold: it goes as far as its receiver, and waits there for `release`, or for `duration`.

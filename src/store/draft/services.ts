@@ -104,6 +104,7 @@ function fittedAct(
   service: ServiceSettings,
 ): Intervention[] {
   if (act.kind === 'move') return service.hosts.includes(act.host) ? [act] : [];
+  if (act.kind === 'answer') return [act];
   const { key: asked } = act.act;
   const key = Object.hasOwn(service.initial, asked) ? asked : Object.keys(service.initial)[0];
   return key === undefined ? [] : [{ ...act, act: askedOf(service, act.act, key) }];

@@ -8,6 +8,7 @@ export {
   cellsOf,
   isMet,
   isNamed,
+  isSound,
   readingOf,
   readingsIn,
   scenesOf,

@@ -14,6 +14,7 @@ import type {
   Condition,
   Intervention,
   Lesson,
+  LessonDraft,
   LessonStep,
   Micros,
   Parsed,
@@ -28,6 +29,7 @@ import { RUN_END } from '../run/pacing.ts';
 import { switched } from '../run/tuning.ts';
 import type { App } from '../state/app.ts';
 import type { Language, State } from '../state/state.ts';
+import { keepDraft, keptDraft } from './kept.ts';
 import { readingsOf } from './questions.ts';
 
 /** The run that a lesson is made of, as it stood. */
@@ -37,28 +39,6 @@ export type Material = Pick<State, 'run' | 'scenario' | 'playhead'>;
 export interface Hand {
   readonly at: Micros;
   readonly acts: readonly Intervention[];
-}
-
-export interface Goal {
-  readonly reading: string;
-  readonly is: 'is' | '>=' | '<=';
-  /** Undefined: what the teacher's own run has come to. */
-  readonly to: ReadingValue | undefined;
-}
-
-interface Question {
-  readonly reading: string;
-  readonly ask: string;
-  /** By the ids of options. */
-  readonly replies: Readonly<Record<string, string>>;
-}
-
-export interface Draft {
-  readonly title: string;
-  /** By the moments of hands. */
-  readonly acts: Readonly<Record<Micros, { readonly say: string; readonly bet: Question | null }>>;
-  readonly task: { readonly say: string; readonly goals: readonly Goal[] } | null;
-  readonly closing: string;
 }
 
 export interface Offered {
@@ -92,13 +72,17 @@ const SHORTEST_END: Micros = 1_200_000;
 /** Time in which nobody acted is played for so long, and the rest of it skipped. */
 const LONGEST_WAIT: Micros = 4_000_000;
 
-export const EMPTY: Draft = { title: '', acts: {}, task: null, closing: '' };
-const drafts = new WeakMap<App, StoreApi<Draft>>();
+const EMPTY: LessonDraft = { title: '', acts: {}, task: null, closing: '' };
+const drafts = new WeakMap<App, StoreApi<LessonDraft>>();
 
-/** What was written stays while the page is open: the teacher may go back to the map and act again. */
-export function draftOf(app: App): StoreApi<Draft> {
-  let draft = drafts.get(app);
-  if (!draft) drafts.set(app, (draft = createStore<Draft>(() => EMPTY)));
+/** What was written stays: the teacher may go back to the map and act again, or reload. */
+export function draftOf(app: App): StoreApi<LessonDraft> {
+  const known = drafts.get(app);
+  if (known) return known;
+  const { storage, store } = app;
+  const draft = createStore<LessonDraft>(() => keptDraft(storage, store.getState().run) ?? EMPTY);
+  draft.subscribe((written) => keepDraft(storage, store.getState().run, written));
+  drafts.set(app, draft);
   return draft;
 }
 
@@ -179,7 +163,7 @@ interface Stretch {
 }
 
 /** A hand with a sentence or a question begins a step; the others play with it. */
-function stretchesOf({ run }: Material, { acts }: Draft): readonly Stretch[] {
+function stretchesOf({ run }: Material, { acts }: LessonDraft): readonly Stretch[] {
   const hands = handsOf(run);
   const firsts = hands.filter(
     ({ at }, index) => index === 0 || acts[at]?.say.trim() || acts[at]?.bet,
@@ -208,7 +192,7 @@ function read(open: OpenExaminer, material: Material, name: string, sittings: re
 export async function makeLesson(
   open: OpenExaminer,
   material: Material,
-  draft: Draft,
+  draft: LessonDraft,
   language: Language,
 ): Promise<Made> {
   const { run, scenario, playhead } = material;

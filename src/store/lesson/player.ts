@@ -4,8 +4,8 @@
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import { isSameRun, parseLesson, scenesOf } from '../../engine/index.ts';
-import type { Lesson, LessonStep, Parsed, Scene } from '../../engine/index.ts';
+import { haveSameActs, isSameRun, isSound, parseLesson, scenesOf } from '../../engine/index.ts';
+import type { Lesson, LessonStep, Parsed, Run, Scene, World } from '../../engine/index.ts';
 import { openExaminer } from '../../worker/trial/client.ts';
 import type { OpenExaminer } from '../../worker/trial/client.ts';
 import { OPENING_SCENARIO } from '../run/first-run.ts';
@@ -54,6 +54,8 @@ export class Player {
   /** What ends the work for the step on screen. */
   private ends: (() => void)[] = [];
   private madeOf: Pick<State, 'run' | 'playhead'> | null = null;
+  /** The run of a link to answers for two machines, until they are judged. */
+  private sent: Run | null = null;
   /** The player itself is changing the application. */
   private isActing = false;
 
@@ -143,9 +145,31 @@ export class Player {
     this.ends.push(line.close);
   }
 
-  /** One of the answers for two machines, by its position. */
-  answer(position: number): void {
-    this.store.setState({ tried: [...this.now.tried.filter((one) => one !== position), position] });
+  /** Plays one of the answers for two machines, by its position: in that world, or in the first that goes wrong. */
+  answer(position: number, pays?: boolean): void {
+    const { marks, step, tried } = this.now;
+    const { worlds } = marks[step]!.desk!.judged[position]!;
+    const isMeant =
+      pays === undefined ? (one: World) => !isSound(one) : (one: World) => one.pays === pays;
+    const world = worlds.find(isMeant) ?? worlds[0]!;
+    this.store.setState({ tried: [...tried.filter((one) => one !== position), position], world });
+    this.isActing = true;
+    this.app.store.setState({ stopAt: world.until });
+    this.app.actions.showRun(world.run, world.from);
+    this.app.store.setState({ playing: true });
+    this.isActing = false;
+  }
+
+  /** Once its desk is known: the answers that a link has brought. */
+  private answerAsSent(): void {
+    const { sent } = this;
+    const judged = this.now.marks[this.now.step]?.desk?.judged;
+    if (!sent || !judged) return;
+    this.sent = null;
+    for (const [position, { worlds }] of judged.entries()) {
+      const world = worlds.find(({ run }) => haveSameActs(run, sent));
+      if (world) return this.answer(position, world.pays);
+    }
   }
 
   private move(direction: 1 | -1): void {
@@ -177,7 +201,10 @@ export class Player {
       if (step === lesson.steps.length - 1) close();
       if (lesson.steps[step]!.bet && marked.right.length !== 1)
         this.refuse({ kind: 'bet', step, marked });
-      else if (step === this.now.step) this.trySeeds();
+      else if (step === this.now.step) {
+        this.trySeeds();
+        this.answerAsSent();
+      }
     });
     this.endWalk = close;
   }
@@ -188,6 +215,7 @@ export class Player {
     const { lesson, scenes, talk, visit } = this.now;
     const [step, scene] = [lesson!.steps[index]!, scenes[index]!];
     for (const end of this.ends.splice(0)) end();
+    this.sent = null;
     this.isActing = true;
     this.place = placeOf(lesson!, index, talk);
     this.store.setState({ ...UNTRIED, step: index, visit: visit + 1 });
@@ -282,6 +310,7 @@ export class Player {
     const { run: set, until } = this.now.scenes[step]!;
     const { exercise } = read.value.steps[step]!;
     this.go(step, !!exercise && !exercise.answers && (playhead > until || !isSameRun(run, set)));
+    if (exercise?.answers) this.sent = run;
   }
 
   private hear(now: State, before: State): void {
@@ -294,7 +323,8 @@ export class Player {
     if (now.lanes.length > 0 && now.lanes !== before.lanes) actions.compare([]);
     if (stopAt === null) return;
     // Keys can start a run again, or step through it.
-    if (now.run !== before.run && !isSameRun(now.run, this.scene.run)) this.again();
+    if (now.run !== before.run && !isSameRun(now.run, (this.now.world ?? this.scene).run))
+      this.again();
     else if (playhead > stopAt && playhead !== before.playhead) actions.look(stopAt);
     else if (
       this.now.phase === 'playing' &&

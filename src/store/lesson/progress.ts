@@ -11,6 +11,7 @@ import type {
   Readings,
   Run,
   Scene,
+  World,
 } from '../../engine/index.ts';
 
 /** waiting: for the reader's hand or bet; over: the step holds, and an exercise is the reader's. */
@@ -37,6 +38,8 @@ export interface Attempt {
   readonly cells: readonly Cell[] | null;
   /** Answers for two machines that were tried, by position; the last is shown. */
   readonly tried: readonly number[];
+  /** Of those answers, the world that is on the map. */
+  readonly world: World | null;
 }
 
 export interface Progress extends Attempt {
@@ -61,6 +64,7 @@ export const UNTRIED: Attempt = {
   solution: null,
   cells: null,
   tried: [],
+  world: null,
 };
 
 export const CLOSED: Progress = {

@@ -61,6 +61,8 @@ export function handText(tongue: HandTongue, told: Told, hand: Hand | Interventi
         ? tongue.says.done.home({ who, place })
         : says.move({ who, place });
     }
+    case 'answer':
+      return says.answer({ who: personName(tongue.words, hand.client) });
     case 'members':
       if (typeof says.members === 'string') return says.members;
       return says.members({ places: list(hand.hosts.map(nameOf), tongue.words.and) });

@@ -234,6 +234,8 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   'timeline[].message.serves.client': 'Whose operation.',
   operation: 'Which of theirs, counted from 0.',
   nth: 'Which of several alike that are on their way, in the order in which they left. Default 0.',
+  tells:
+    'The number that the client’s next check is told, in its machine’s place. Absent: its next request is refused.',
   invariants: 'What it promises, and under which modes or strategies.',
   'invariants[].name': 'What is promised.',
   'cuts[].groups[].name': 'Id of the side’s name.',

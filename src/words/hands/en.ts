@@ -309,6 +309,7 @@ export const en = {
       `${p.who} is at ${p.place} now and asks the copy there.`,
     members: (p: { places: string }) => `Who decides from now on: ${p.places}.`,
     switch: (p: { rule: string }) => `The rule from now on: ${p.rule}.`,
+    answer: (p: { who: string }) => `You answer ${p.who} next, in the machine’s place.`,
     home: (p: { who: string; place: string }) => `${p.who} is home again, at ${p.place}.`,
     drop: (p: { what: string }) => `Dropped: ${p.what}. Nobody sends it again.`,
     double: (p: { what: string }) => `Sent twice: ${p.what}.`,
@@ -337,6 +338,7 @@ export const en = {
     message: (p: { what: string }) => `No longer on its way: ${p.what}.`,
     members: 'Just these decide already.',
     switch: 'That is the rule already.',
+    answer: (p: { who: string }) => `That answer waits for ${p.who} already.`,
   },
   undone: {
     crash: (p: { place: string }) => `${p.place}’s crash`,
@@ -359,6 +361,7 @@ export const en = {
     releaseOne: (p: { what: string }) => `the release of ${p.what}`,
     members: 'the change of who decides',
     switch: 'the change of the rule',
+    answer: (p: { who: string }) => `your answer to ${p.who}`,
   },
 };
 

@@ -317,6 +317,7 @@ export const hiLatn: HandMessages = {
     releaseOne: (p) => `Message jaane diya: ${p.what}.`,
     members: (p) => `Ab se yeh tay karenge: ${p.places}.`,
     switch: (p) => `Ab se rule: ${p.rule}.`,
+    answer: (p) => `${p.who} ko agla jawab machine nahi, aap denge.`,
     home: (p) => `${p.who} ka phone phir ghar par hai: ${p.place}.`,
   },
   nothing: {
@@ -339,6 +340,7 @@ export const hiLatn: HandMessages = {
     message: (p) => `Ab raaste mein nahi: ${p.what}.`,
     members: 'Pehle se yahi tay karte hain.',
     switch: 'Pehle se yahi rule hai.',
+    answer: (p) => `${p.who} ke liye yahi jawab pehle se taiyaar hai.`,
   },
   undone: {
     crash: (p) => `${p.place} ka crash`,
@@ -361,5 +363,6 @@ export const hiLatn: HandMessages = {
     releaseOne: (p) => `${p.what}: jaane dena`,
     members: 'kaun tay kare, iska badlaav',
     switch: 'rule ka badlaav',
+    answer: (p) => `${p.who} ko aapka jawab`,
   },
 };

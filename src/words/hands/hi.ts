@@ -311,6 +311,7 @@ export const hi: HandMessages = {
     releaseOne: (p) => `मैसेज जाने दिया: ${p.what}।`,
     members: (p) => `अब से ये तय करेंगे: ${p.places}।`,
     switch: (p) => `अब से नियम: ${p.rule}।`,
+    answer: (p) => `${p.who} को अगला जवाब मशीन नहीं, आप देंगे।`,
     home: (p) => `${p.who} का फ़ोन फिर घर पर है: ${p.place}।`,
   },
   nothing: {
@@ -333,6 +334,7 @@ export const hi: HandMessages = {
     message: (p) => `अब रास्ते में नहीं: ${p.what}।`,
     members: 'पहले से यही तय करते हैं।',
     switch: 'पहले से यही नियम है।',
+    answer: (p) => `${p.who} के लिए यही जवाब पहले से तैयार है।`,
   },
   undone: {
     crash: (p) => `${p.place} का क्रैश`,
@@ -355,5 +357,6 @@ export const hi: HandMessages = {
     releaseOne: (p) => `${p.what}: जाने देना`,
     members: 'कौन तय करे, इसका बदलाव',
     switch: 'नियम का बदलाव',
+    answer: (p) => `${p.who} को आपका जवाब`,
   },
 };

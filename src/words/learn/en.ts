@@ -122,6 +122,7 @@ export const en = {
   },
   task: {
     yours: 'Your turn.',
+    scan: 'Solve it on your phone',
     goal: (p: { wanted: string }) => `goal: ${p.wanted}`,
     met: 'Met',
     open: 'Not met',
@@ -146,6 +147,8 @@ export const en = {
     pays: (p: Named) => `If ${p.name} pays`,
     paysNot: (p: Named) => `If ${p.name} does not`,
     sound: 'Nothing lost.',
+    onMap: 'On the map',
+    showIt: 'Play this world',
     lostC: 'C is lost: no order explains that balance.',
     lostA: (p: { names: string }) => `A is lost: no answer for ${p.names}.`,
     tried: (p: { n: number; of: number }) => `Tried: ${p.n} of ${p.of}.`,

@@ -119,6 +119,7 @@ export const hiLatn: LearnMessages = {
   },
   task: {
     yours: 'Aapki baari.',
+    scan: 'Apne phone par kijiye',
     goal: (p) => `chahiye: ${p.wanted}`,
     met: 'Poora',
     open: 'Baaki',
@@ -143,6 +144,8 @@ export const hiLatn: LearnMessages = {
     pays: (p) => `${p.name} ka payment ho`,
     paysNot: (p) => `${p.name} ka payment na ho`,
     sound: 'Kuch nahi gaya.',
+    onMap: 'Map par yahi hai',
+    showIt: 'Yeh duniya chalaiye',
     lostC: 'C gaya: yeh balance kisi order mein nahi baithta.',
     lostA: (p) => `A gaya: ${p.names} ko jawab nahi mila.`,
     tried: (p) => `${p.of} mein se ${p.n} try hue.`,

@@ -98,6 +98,7 @@ export const hi: LearnMessages = {
   },
   task: {
     yours: 'आपकी बारी।',
+    scan: 'अपने फ़ोन पर कीजिए',
     goal: (p) => `चाहिए: ${p.wanted}`,
     met: 'पूरा',
     open: 'बाक़ी',
@@ -122,6 +123,8 @@ export const hi: LearnMessages = {
     pays: (p) => `${p.name} का पेमेंट हो`,
     paysNot: (p) => `${p.name} का पेमेंट न हो`,
     sound: 'कुछ नहीं गया।',
+    onMap: 'नक़्शे पर यही है',
+    showIt: 'यह दुनिया चलाइए',
     lostC: 'C गया: यह बैलेंस किसी क्रम में नहीं बैठता।',
     lostA: (p) => `A गया: ${p.names} को जवाब नहीं मिला।`,
     tried: (p) => `${p.of} में से ${p.n} आज़माए।`,

@@ -16,7 +16,7 @@ export type Steps = Readonly<Record<Stride, readonly Micros[]>>;
 
 /** When a scripted act, or one of a hand, breaks or mends something; a storm passes by itself. */
 export function faultTimes(act: Intervention): readonly Micros[] {
-  if (act.kind === 'invoke' || act.kind === 'move' || act.kind === 'members') return [];
+  if ('client' in act || act.kind === 'members') return [];
   return act.kind === 'storm' ? [act.at, act.at + act.duration] : [act.at];
 }
 

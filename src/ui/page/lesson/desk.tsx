@@ -1,6 +1,7 @@
 /** The reader answers for two machines, and the checker judges both worlds. */
 import { useState } from 'react';
-import type { Answers, WorldJudged } from '../../../engine/index.ts';
+import type { Answers, World } from '../../../engine/index.ts';
+import { isSound } from '../../../store/lesson/form.ts';
 import { list } from '../../../words/format.ts';
 import { personName, placeName } from '../../../words/names.ts';
 import { useApp } from '../../base/context.ts';
@@ -9,26 +10,27 @@ import { Tick } from '../../panels/learn/tick.tsx';
 import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
 
-const isSound = ({ oneStory, refused }: WorldJudged): boolean => oneStory && refused.length === 0;
-
 export function Desk({ tongue: { words, says: all }, progress }: StepProps) {
   const { desk: says } = all;
   const player = usePlayer();
   const entry = useEntry<HTMLDivElement>();
   const clients = useApp((state) => state.scenario.clients);
-  const [given, setGiven] = useState<Partial<Answers>>({});
+  // The first of the two answers: a pair is the player's.
+  const [begun, setBegun] = useState<Partial<Answers>>({});
   const desk = progress.marks[progress.step]?.desk;
   const judged = desk?.judged ?? [];
-  const [payment, check] = [clients[0], clients.at(-1)].map((client) => ({
-    name: personName(words, client?.id ?? ''),
-    place: placeName(words, client?.host ?? ''),
-  }));
-  const asker = { payment: payment!, check: check! };
+  const position = progress.tried.at(-1) ?? -1;
+  const given = judged[position]?.answers ?? begun;
+  const about = (id = '') => ({
+    name: personName(words, id),
+    place: placeName(words, clients.find((client) => client.id === id)?.host ?? ''),
+  });
+  const [payer, asker] = [about(desk?.payer), about(desk?.asker)];
   const positionOf = ({ confirms, tells }: Partial<Answers>): number =>
     judged.findIndex(({ answers }) => answers.confirms === confirms && answers.tells === tells);
   const give = (answer: Partial<Answers>): void => {
     const next = { ...given, ...answer };
-    setGiven(next);
+    setBegun(next);
     if (positionOf(next) >= 0) player.answer(positionOf(next));
   };
   const row = <Field extends keyof Answers>(
@@ -50,35 +52,42 @@ export function Desk({ tongue: { words, says: all }, progress }: StepProps) {
       ))}
     </fieldset>
   );
-  const lostIn = ({ oneStory, refused }: WorldJudged): string => {
-    const names = refused.map((request) => asker[request].name);
+  const lostIn = ({ oneStory, refused }: World): string => {
+    const names = refused.map((id) => personName(words, id));
     const lost = [
       ...(oneStory ? [] : [says.lostC]),
       ...(names.length > 0 ? [says.lostA({ names: list(names, words.and) })] : []),
     ];
     return lost.join(' ') || says.sound;
   };
-  const worlds = judged[positionOf(given)]?.worlds;
+  const worlds = judged[position]?.worlds;
   const isOver = judged.length > 0 && progress.tried.length === judged.length;
   return (
     <div ref={entry} tabIndex={-1} className="lesson-below lesson-desk">
-      {row('confirms', says.tells(asker.payment), (yes) =>
-        yes ? words.outcome.paid : says.refuses,
-      )}
-      {row('tells', says.tells(asker.check), (sees) =>
-        sees === null ? says.refuses : words.outcome.sees({ sees }),
-      )}
+      {desk &&
+        row('confirms', says.tells(payer), (yes) => (yes ? words.outcome.paid : says.refuses))}
+      {desk &&
+        row('tells', says.tells(asker), (sees) =>
+          sees === null ? says.refuses : words.outcome.sees({ sees }),
+        )}
       <div aria-live="polite" aria-atomic="true">
         <div className="lesson-worlds">
-          {[says.pays(asker.payment), says.paysNot(asker.payment)].map((name, index) => {
+          {[says.pays(payer), says.paysNot(payer)].map((name, index) => {
             const world = worlds?.[index];
             return (
-              <p key={name}>
+              <button
+                key={name}
+                type="button"
+                disabled={!world}
+                aria-pressed={world === progress.world}
+                onClick={() => player.answer(position, world?.pays)}
+              >
                 <b>
                   <Tick is={world ? (isSound(world) ? 'met' : 'wrong') : 'open'} /> {name}
                 </b>{' '}
                 {world && lostIn(world)}
-              </p>
+                {world && <small> {world === progress.world ? says.onMap : says.showIt}</small>}
+              </button>
             );
           })}
         </div>

@@ -1,5 +1,5 @@
 /** A lesson on the page: what stands in the places of the caption, the map's corner and the bar. */
-import { useEffect } from 'react';
+import { createElement, useEffect } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { Scenario } from '../../../engine/index.ts';
 import { readingsIn } from '../../../store/lesson/form.ts';
@@ -24,11 +24,18 @@ import './lesson.css';
 
 export { LessonBar as Bar } from './lesson-bar.tsx';
 
+const loadCode = async () => (await import('./task-code.tsx')).TaskCode;
+
 export function Corner() {
   const tongue = useLessonTongue();
   const player = usePlayer();
+  const progress = useProgress();
+  const exercise = stepOf(progress)?.exercise;
+  const isForPairs = progress.talk > 0 && exercise !== undefined && !exercise.answers;
+  const code = useLate(isForPairs ? loadCode : null);
   return (
     <div className="corner lesson-corner">
+      {isForPairs && tongue && code && createElement(code, { tongue })}
       <div className="only-wide">
         <LanguageChips />
       </div>

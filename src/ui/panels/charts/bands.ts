@@ -106,6 +106,7 @@ function turnsOf(scenario: Scenario, act: Intervention): readonly Turn[] {
     case 'members':
     case 'switch':
     case 'message':
+    case 'answer':
       return [];
   }
 }

@@ -24,6 +24,7 @@ export const ACT_KINDS = [
   'switch',
   'invoke',
   'message',
+  'answer',
 ] as const satisfies readonly Intervention['kind'][];
 export type ActKind = (typeof ACT_KINDS)[number];
 
@@ -89,13 +90,14 @@ export function newAct(draft: Scenario, kind: ActKind, at: number): Intervention
     case 'move':
     case 'invoke':
     case 'message':
+    case 'answer':
       return newClientAct(draft, kind, at);
   }
 }
 
 function newClientAct(
   draft: Scenario,
-  kind: 'move' | 'invoke' | 'message',
+  kind: 'move' | 'invoke' | 'message' | 'answer',
   at: number,
 ): Intervention | null {
   const phone = draft.clients.find(({ key }) => key !== undefined) ?? draft.clients[0];
@@ -105,6 +107,7 @@ function newClientAct(
     const host = service.hosts.find((each) => each !== phone.host) ?? service.hosts[0];
     return host === undefined ? null : { kind, at, client: phone.id, host };
   }
+  if (kind === 'answer') return { kind, at, client: phone.id };
   if (kind === 'message') {
     // The answer to its first request, whenever that comes.
     const answer = { class: 'answer' as const, serves: { client: phone.id, operation: 0 } };

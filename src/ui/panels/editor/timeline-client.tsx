@@ -22,7 +22,7 @@ export function ClientAct({
   act,
 }: {
   readonly path: string;
-  readonly act: Of<'move' | 'invoke'>;
+  readonly act: Of<'move' | 'invoke' | 'answer'>;
 }) {
   const words = useWords();
   const { editor, draft, says } = useDesk();
@@ -42,7 +42,7 @@ export function ClientAct({
         options={draft.clients.map(({ id }) => ({ value: id, label: personName(words, id) }))}
         onChoose={choose}
       />
-      {act.kind === 'move' ? (
+      {act.kind === 'move' && (
         <ChoiceField
           path={`${path}.host`}
           label={says.fields.host}
@@ -51,8 +51,12 @@ export function ClientAct({
             label: placeName(words, value),
           }))}
         />
-      ) : (
-        service && <Asked path={`${path}.act`} act={act} service={service} />
+      )}
+      {act.kind === 'invoke' && service && (
+        <Asked path={`${path}.act`} act={act} service={service} />
+      )}
+      {act.kind === 'answer' && (
+        <NumberField optional path={`${path}.tells`} label={says.fields.tells} unit="none" />
       )}
     </>
   );

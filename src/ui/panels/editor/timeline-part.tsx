@@ -133,6 +133,7 @@ function About({ path, act }: { readonly path: string; readonly act: Interventio
       return <Switch path={path} />;
     case 'move':
     case 'invoke':
+    case 'answer':
       return <ClientAct path={path} act={act} />;
     case 'message':
       return (

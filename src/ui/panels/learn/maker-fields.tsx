@@ -1,15 +1,15 @@
 /** Fields of the form that makes a lesson, and its task. */
-import type { ReadingValue } from '../../../engine/index.ts';
+import type { DraftGoal, LessonDraft, ReadingValue } from '../../../engine/index.ts';
 import { LESSON_LIMITS } from '../../../store/lesson/form.ts';
 import { GOALS, choicesOf, subjectsOf } from '../../../store/lesson/maker.ts';
-import type { Draft, Goal, Made, Material } from '../../../store/lesson/maker.ts';
+import type { Made, Material } from '../../../store/lesson/maker.ts';
 import { readingName, valueText } from '../../told/lesson-text.ts';
 import type { Spoken } from './kit.ts';
 
 export interface Making extends Spoken {
   readonly material: Material;
-  readonly draft: Draft;
-  readonly change: (news: Partial<Draft>) => void;
+  readonly draft: LessonDraft;
+  readonly change: (news: Partial<LessonDraft>) => void;
   /** What the draft came to last; null: nothing yet. */
   readonly made: Made | null;
 }
@@ -68,7 +68,7 @@ export function MakerTask(props: Making) {
   const { task } = draft;
   const names = subjectsOf(material, 0);
   // Until the teacher says otherwise, the goal is what her own run has come to.
-  const goalOf = (reading: string): Goal => ({ reading, is: 'is', to: undefined });
+  const goalOf = (reading: string): DraftGoal => ({ reading, is: 'is' });
   return (
     <div className="maker-act">
       <label className="choice">
@@ -88,7 +88,7 @@ export function MakerTask(props: Making) {
             onChange={(say) => change({ task: { ...task, say } })}
           />
           {[...task.goals, null].slice(0, GOALS).map((goal, index) => {
-            const put = (...next: Goal[]): void =>
+            const put = (...next: DraftGoal[]): void =>
               change({ task: { ...task, goals: task.goals.toSpliced(index, 1, ...next) } });
             return (
               <fieldset key={index} aria-label={says.number({ n: index + 1 })}>
@@ -109,7 +109,12 @@ export function MakerTask(props: Making) {
   );
 }
 
-function Wanted({ tongue, made, goal, put }: Making & { goal: Goal; put: (goal: Goal) => void }) {
+function Wanted({
+  tongue,
+  made,
+  goal,
+  put,
+}: Making & { goal: DraftGoal; put: (goal: DraftGoal) => void }) {
   const { maker: says } = tongue.says;
   const { reading } = goal;
   const now = made?.now[reading] ?? null;
@@ -131,7 +136,7 @@ function Wanted({ tongue, made, goal, put }: Making & { goal: Goal; put: (goal: 
             label={says.compare}
             options={Object.entries(says.compares)}
             value={goal.is}
-            onChange={(is) => put({ ...goal, is: is as Goal['is'] })}
+            onChange={(is) => put({ ...goal, is: is as DraftGoal['is'] })}
           />
           <label className="field">
             {says.value}

@@ -1,11 +1,11 @@
 /** A lesson made of the run on screen: a sentence under each act, bets, a task; then its link. */
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Lesson } from '../../../engine/index.ts';
+import type { Lesson, LessonDraft } from '../../../engine/index.ts';
 import { LESSON_LIMITS } from '../../../store/lesson/form.ts';
 import { fragmentOf } from '../../../store/lesson/links.ts';
 import { draftOf, handsOf, makeLesson, subjectsOf } from '../../../store/lesson/maker.ts';
-import type { Draft, Hand, Made, Material } from '../../../store/lesson/maker.ts';
+import type { Hand, Made, Material } from '../../../store/lesson/maker.ts';
 import { loadProblems } from '../../../words/load-problems.ts';
 import { problemText } from '../../../words/problems.ts';
 import { useActions, useApp, useShell } from '../../base/context.ts';
@@ -51,7 +51,7 @@ function Form({ tongue, material }: Spoken & { readonly material: Material }) {
   const { open } = usePlayer();
   const { language } = tongue;
   const draft = useStore(draftOf(app));
-  const [last, setLast] = useState<{ of: Draft; made: Made | null } | null>(null);
+  const [last, setLast] = useState<{ of: LessonDraft; made: Made | null } | null>(null);
   useEffect(() => {
     let isWanted = true;
     void makeLesson(open, material, draft, language)
