@@ -62,7 +62,7 @@ const LEFT: LinkBranch = {
   shownUntil: 4_000_000,
 };
 
-test('killed at random moments: the same playhead, hash and branches are back', async ({
+test('killed at random moments: the same playhead, hash and branches are back @prove', async ({
   page,
 }, info) => {
   await withKiller(page);

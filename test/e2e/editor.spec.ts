@@ -101,7 +101,7 @@ const scenarioOf = (text: string): Scenario => {
   return parsed.value;
 };
 
-test('built by hand, run, saved, opened, shared, and run by the command line: one hash @touch', async ({
+test('built by hand, run, saved, opened, shared, and run by the command line: one hash @touch @prove', async ({
   page,
 }) => {
   await page.setViewportSize(

@@ -140,7 +140,7 @@ test.describe('360x640, with a finger', () => {
   });
 
   for (const { id, name } of LANGUAGES) {
-    test(`what is pressed on cards and first screen is a thumb's size: ${name}${id === 'hi' ? '' : ' @prove'}`, async ({
+    test(`what is pressed on cards and first screen is a thumb's size: ${name} @prove`, async ({
       page,
     }) => {
       const visit = await on.visit(page, id);

@@ -42,7 +42,7 @@ async function spot(page: Page): Promise<Locator> {
 }
 
 for (const way of ['mouse', 'finger'] as const) {
-  const tag = way === 'mouse' ? '' : ' @touch-only @prove';
+  const tag = way === 'mouse' ? ' @prove' : ' @touch-only @prove';
   test(`a press on a message by ${way}: dropped, taken back, held, doubled${tag}`, async ({
     page,
   }) => {

@@ -118,7 +118,7 @@ test('with several systems on screen the picture has all of their maps @prove', 
   expect(texts.filter((text) => text === 'Vashi')).toHaveLength(3);
 });
 
-test('inside another page it fits any width, has a title, speaks, and leads to the whole page', async ({
+test('inside another page it fits any width, has a title, speaks, and leads to the whole page @prove', async ({
   page,
   context,
 }) => {

@@ -46,7 +46,7 @@ async function scale(page: Page, before: { readonly nodes: Readonly<Record<strin
 
 const whole = (visit: Visit) => on.button(visit, visit.words.map.wholeMap);
 
-test('the wheel comes closer about the pointer; a stroke then cuts exactly the named set', async ({
+test('the wheel comes closer about the pointer; a stroke then cuts exactly the named set @prove', async ({
   page,
 }) => {
   const visit = await freePlay(page);
