@@ -205,13 +205,15 @@ function inVain({ timeline, clients, crowd, duration }: Scenario): Doubt[] {
 }
 
 function healsEarly({ timeline }: Scenario): Doubt[] {
-  const cutAt = (fibre: string): Micros[] =>
-    timeline.flatMap((act) => (act.kind === 'cut' && act.fibres.includes(fibre) ? [act.at] : []));
+  const firstCut = new Map<string, Micros>();
+  for (const { at, fibres } of timeline.filter((act) => act.kind === 'cut')) {
+    for (const fibre of fibres) firstCut.set(fibre, Math.min(at, firstCut.get(fibre) ?? at));
+  }
   return timeline.flatMap((act, index): Doubt[] => {
     if (act.kind !== 'heal') return [];
     const early = act.fibres
-      .map((fibre) => ({ fibre, given: Math.min(...cutAt(fibre)) }))
-      .find(({ given }) => given > act.at && given < Infinity);
+      .map((fibre) => ({ fibre, given: firstCut.get(fibre) ?? 0 }))
+      .find(({ given }) => given > act.at);
     if (!early) return [];
     return [{ kind: 'heals-early', path: `timeline.${index}.at`, parameters: early }];
   });
