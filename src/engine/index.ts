@@ -187,8 +187,16 @@ export { scenesOf, withSeed } from './lesson/scenes.ts';
 export type { LessonPart, Scene, Sitting } from './lesson/scenes.ts';
 export { READINGS, readingOf } from './lesson/names.ts';
 export type { Reading, ReadingKind, ReadingUnit } from './lesson/names.ts';
-export { OUTCOMES, allMet, isMet, isNamed, readingsIn } from './lesson/conditions.ts';
-export { cellsOf, conductIn, haveSameActs, withSettings } from './lesson/rules.ts';
+export {
+  OUTCOMES,
+  allMet,
+  isMet,
+  isNamed,
+  isReached,
+  readingsFor,
+  readingsIn,
+} from './lesson/conditions.ts';
+export { cellsOf, conductIn, isAlike, withSettings } from './lesson/rules.ts';
 export type { Conduct } from './lesson/rules.ts';
 export { Reader, markStep, trySpace, walk } from './lesson/walk.ts';
 export type { Cell, Desk, Marked } from './lesson/walk.ts';

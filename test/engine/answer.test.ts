@@ -52,6 +52,13 @@ test('a number waits for a check, and is right if a replica holds it', () => {
   expect(told([answer(500), PAYS, checks(1500)])).toEqual({ answers: [500, 500], violations: [] });
 });
 
+test('the balance before a payment is stale, not invented', () => {
+  expect(told([answer(600), PAYS, checks(1500)])).toEqual({
+    answers: [500, 600],
+    violations: ['stale'],
+  });
+});
+
 test('a number that nobody wrote is a violation', () => {
   expect(told([answer(123), checks(1500), checks(2000)])).toEqual({
     answers: [123, 600],

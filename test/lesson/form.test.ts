@@ -84,6 +84,20 @@ describe('a lesson is refused with the field that is wrong', () => {
       'too-many-copies',
       'steps.3.services.main.read',
     ],
+    ['"heal"]', '"repair"]', 'out-of-range', 'steps.3.exercise.may'],
+    [
+      '"hands": 4',
+      '"offers": [{ "kind": "crash", "host": "bkc" }]',
+      'contradicts',
+      'steps.3.exercise.offers.0',
+    ],
+    ['"is", "unknown"', '"in", ["pending"]', 'wrong-type', 'steps.1.holds.0'],
+    [
+      '"say": "afterwards"',
+      '"again": true, "exercise": { "goal": [["lost", "is", 1]], "answers": true }',
+      'missing',
+      'steps.4.acts',
+    ],
     ['"Pending"', JSON.stringify('x'.repeat(241)), 'too-large', 'words.en.title'],
   ])('%s as %s', (from, to, kind, path) => {
     expect(EXAMPLE).toContain(from);

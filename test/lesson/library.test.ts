@@ -155,7 +155,7 @@ describe('beat the theorem', () => {
     }));
     const asked = beat.steps.findIndex(({ bet }) => bet);
     const { right } = [...walk({ ...beat, steps })][asked]!;
-    expect(right.map((i) => beat.steps[asked]!.bet!.options[i]!.say)).toEqual(['ifIGuess']);
+    expect(right.map((i) => beat.steps[asked]!.bet!.options[i]!.say)).toEqual(['ifItWaits']);
   });
 });
 

@@ -103,6 +103,7 @@ describe('each lesson is walked to its end, and every option is chosen once', ()
         const [right] = now().marks[step]!.right;
         expect(said()).toContain(`${says.bet.runSays}: ${words[bet!.options[right!]!.say!]}`);
         expect(said()).toContain(index === right ? says.bet.right : words[option.reply!]);
+        if (index === right) expect(said()).toContain(words[option.why!]);
         hear();
       }
       if (!bet && phase === 'waiting') fireEvent.click(oneButton());
@@ -177,6 +178,40 @@ describe('an exercise', () => {
     await settle();
     expect(screen.getByText(says.task.notFree)).toBeVisible();
     expect(screen.queryByText('Solved.')).toBeNull();
+  });
+
+  it('is not solved by what holds only while an answer is on its way', async () => {
+    const run = runOf({
+      mode: 'cp',
+      interventions: [pay(ms(1100), 'asha', 200), pay(ms(1500), 'asha', 200)],
+    });
+    const fragment = fragmentOf({ lesson: pending, step: 3 }, { run, playhead: ms(1570) });
+    const { now } = await openClass({ fragment });
+    expect(now().live).toMatchObject({
+      readings: { 'asha.taken': 400, 'asha.told': 200 },
+      conduct: { foul: null },
+    });
+    expect(screen.queryByText('Solved.')).toBeNull();
+  });
+
+  it.each([
+    [15, /^Too early/],
+    [40, /^₹200 was taken, and she sees Pending/],
+    [200, /^She was told Paid/],
+  ])('says what came of a cut %i ms after her tap', async (after, note) => {
+    const cut = { kind: 'cut' as const, at: ms(1100 + after), fibres: ISLAND };
+    const run = runOf({ mode: 'cp', interventions: [pay(ms(1100), 'asha', 200), cut] });
+    await openClass({
+      fragment: fragmentOf({ lesson: pending, step: 3 }, { run, playhead: ms(2500) }),
+    });
+    expect(said()).toMatch(note);
+  });
+
+  it('plays its own acts first for whoever opens its step by a link', async () => {
+    const { now } = await openClass({
+      fragment: fragmentOf({ lesson: builtInLesson('down')!, step: 6 }),
+    });
+    expect(now().phase).toBe('playing');
   });
 
   it('without a solution is done when the page has tried all settings', async () => {
@@ -321,7 +356,7 @@ it('a teacher makes a lesson of her run, and a pupil opens it in another languag
   expect(await screen.findByLabelText('Title', {}, SOON)).toHaveValue('<b>South</b> {x}');
   expect(house.state().run.interventions).toEqual(interventions);
   const { run } = house.state();
-  expect(keptDraft(app.storage, run)).toEqual(draftOf(app).getState());
+  expect(keptDraft(app.storage, run)).toEqual(draftOf(app, run).getState());
   expect(keptDraft(app.storage, { ...run, seed: run.seed + 1 })).toBeNull();
   cleanup();
 
@@ -334,7 +369,7 @@ it('a teacher makes a lesson of her run, and a pupil opens it in another languag
   click(/पेमेंट हुआ$/);
   fireEvent.click(oneButton());
   pupil.skip();
-  expect(said()).toMatch(/रन में हुआ: फ़ेल.*Two of five cannot decide/);
+  expect(said()).toMatch(/नतीजा: फ़ेल.*Two of five cannot decide/);
 });
 
 it('a clicker leads through a talk, from lesson to lesson, to the card', async () => {

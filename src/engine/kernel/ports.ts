@@ -8,6 +8,7 @@ import type {
   Input,
   MessageClass,
   Micros,
+  Operation,
   OperationId,
   Protocol,
   ProtocolTypes,
@@ -76,6 +77,14 @@ export interface Flight {
 
 /** Clients as the kernel drives them. One object runs all clients of the scenario. */
 export interface ClientPort {
+  /** What clients were told, for a person who answers in a machine's place. */
+  readonly history?: {
+    readonly records: readonly ({
+      readonly id: OperationId;
+      readonly service: string;
+      readonly op: Operation;
+    } & { readonly [Field in 'seen' | 'data']?: Reply[Field] | undefined })[];
+  };
   clone(): ClientPort;
   /** Called once at time 0. */
   start(now: Micros, out: ClientOut): void;

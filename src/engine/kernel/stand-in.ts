@@ -2,7 +2,7 @@
  * A person answers a client in the place of the machine that its request reaches. The protocol never hears of that
  * request; the client, its history and the checkers cannot tell the answer from any other.
  */
-import type { ClientId, Reply, Request } from '../model.ts';
+import type { ClientId, Key, OperationId, Reply, Request, Value } from '../model.ts';
 import type { InterceptionPort } from './interception.ts';
 import { answerTo } from './letters.ts';
 import type { Replica } from './replica.ts';
@@ -53,13 +53,24 @@ export class StandIn {
     return true;
   }
 
-  /** Checkers compare versions: a number stands for one that a replica holds now, or for one that nobody wrote. */
+  /** Checkers compare versions: a number stands for one that a replica holds, or else that a client knows of. */
   private replyTo({ id, op }: Request, asked: Replica, tells: number | null): Reply {
     if (tells === null) return { outcome: 'failed', answeredBy: [] };
     const held = [asked, ...this.port.replicas]
       .filter(({ service }) => service === asked.service)
       .map(({ protocol, state }) => state && protocol.held(state, op.key))
       .find((value) => value?.data === tells);
-    return { outcome: 'ok', seen: held ?? { id, data: tells }, answeredBy: [asked.id] };
+    const seen = held ?? this.known(id, op.key, tells) ?? { id, data: tells };
+    return { outcome: 'ok', seen, answeredBy: [asked.id] };
+  }
+
+  /** The newest version with that number of which any client of the same service was told. */
+  private known(asking: OperationId, key: Key, tells: number): Value | undefined {
+    const records = this.port.clients.history?.records ?? [];
+    const service = records.findLast(({ id }) => id === asking)?.service;
+    return records
+      .filter((one) => one.service === service && one.op.key === key)
+      .flatMap(({ id, seen, data }) => [seen, data === undefined ? undefined : { id, data }])
+      .findLast((value) => value?.data === tells);
   }
 }

@@ -1,5 +1,5 @@
 /** Conditions over readings. */
-import type { Condition, LessonStep, ReadingValue, Readings } from './types.ts';
+import type { Condition, Exercise, LessonStep, ReadingValue, Readings } from './types.ts';
 
 export const OUTCOMES: readonly string[] = ['ok', 'declined', 'failed', 'unknown'];
 
@@ -12,10 +12,15 @@ export const readingsIn = (conditions: readonly Condition[]): readonly string[] 
   ...new Set(conditions.flatMap(([name, , to]) => (isNamed(to) ? [name, to] : [name]))),
 ];
 
+const askedBy = ({ goal, notes = [] }: Exercise): readonly Condition[] => [
+  ...goal,
+  ...notes.flatMap((note) => note.if),
+];
+
 export const conditionsOf = ({ holds = [], bet, exercise }: LessonStep): readonly Condition[] => [
   ...holds,
   ...(bet?.options.flatMap((option) => option.if) ?? []),
-  ...(exercise?.goal ?? []),
+  ...(exercise ? askedBy(exercise) : []),
 ];
 
 /** What is not a number is neither at least nor at most anything. */
@@ -30,3 +35,12 @@ export function isMet([name, is, to]: Condition, readings: Readings): boolean {
 
 export const allMet = (conditions: readonly Condition[], readings: Readings): boolean =>
   conditions.every((condition) => isMet(condition, readings));
+
+/** What its notes and `isReached` need to know. */
+export const readingsFor = (exercise: Exercise): readonly string[] => [
+  ...new Set([...readingsIn(askedBy(exercise)), 'waiting']),
+];
+
+/** A goal that holds only while an answer is on its way is not reached, unless it asks for just that. */
+export const isReached = (goal: readonly Condition[], readings: Readings): boolean =>
+  allMet(goal, readings) && (readings['waiting'] === 0 || readingsIn(goal).includes('waiting'));

@@ -31,7 +31,6 @@ export const READINGS = {
   'read.p50Ms': { of: 'run', unit: 'ms' },
   dearerMs: { of: 'run', unit: 'ms' },
   faultless: { of: 'run', unit: 'count' },
-  'faultless.waiting': { of: 'run', unit: 'count' },
   broken: { of: 'promise', unit: 'count' },
 } as const satisfies Record<string, { readonly of: string; readonly unit: ReadingUnit }>;
 

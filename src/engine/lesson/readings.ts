@@ -129,11 +129,6 @@ function largestSide(seen: Observed): number {
 export const stakesOf = (seen: Observed, left: Observed | null): Stakes | null =>
   stakesIn(seen.simulation) ?? (left && stakesIn(left.simulation));
 
-function unfaulted(seen: Observed, left: Observed | null) {
-  const stakes = stakesOf(seen, left);
-  return stakes && faultless(stakes, sidesNow(seen).length === 1);
-}
-
 const soldIn = (history: readonly OperationRecord[]): number =>
   sum(history.filter(isOk).map(paidBy));
 
@@ -180,9 +175,10 @@ const READ: Readonly<Record<ReadingKind, Read>> = {
     const then = millis(left?.measures.latency.write.p50 ?? null);
     return now === null || then === null ? null : now - then;
   },
-  faultless: (seen, _, left) => unfaulted(seen, left)?.length ?? null,
-  'faultless.waiting': (seen, _, left) =>
-    unfaulted(seen, left)?.filter(({ tells }) => tells === null).length ?? null,
+  faultless: (seen, _, left) => {
+    const stakes = stakesOf(seen, left);
+    return stakes && faultless(stakes, sidesNow(seen).length === 1);
+  },
   broken: (seen, name) =>
     breaches(
       name as InvariantName,

@@ -1,7 +1,7 @@
 /** Whether a reader's run keeps to what an exercise leaves free. Nothing is simulated for it. */
 import { isSame } from '../scenario/same.ts';
-import type { Intervention, Run, Setting } from '../scenario/types.ts';
-import type { Dimension, Exercise } from './types.ts';
+import type { Run, Setting } from '../scenario/types.ts';
+import type { Dimension, Exercise, LessonDeed } from './types.ts';
 
 /** not-free: something was changed that the exercise does not leave to the reader. */
 export type Foul = 'not-free' | 'too-many';
@@ -16,15 +16,20 @@ export interface Conduct {
 const OF_RULE = /^services\.[^.]+\.(mode|read|write)$/;
 
 /** Fields in one order: a link gives them back in its own. */
-const written = (act: Intervention): string =>
-  JSON.stringify(act, (_, value: unknown) =>
+const written = (part: unknown): string =>
+  JSON.stringify(part, (_, value: unknown) =>
     typeof value === 'object' && value !== null && !Array.isArray(value)
       ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))
       : value,
   );
 
-export const haveSameActs = (a: Run, b: Run): boolean =>
-  a.interventions.map(written).join() === b.interventions.map(written).join();
+/** As `isSame`, of runs and their parts that may have come through a link. */
+export const isAlike = (a: unknown, b: unknown): boolean =>
+  isSame(a, b) || written(a) === written(b);
+
+/** What an exercise's `may` must name for this act. */
+export const freedomFor = (act: LessonDeed): string =>
+  act.kind === 'invoke' ? act.client : act.kind;
 
 const valuesOf = (settings: readonly Setting[]) =>
   new Map(settings.map(({ path, value }) => [path, value]));
@@ -38,11 +43,11 @@ export function conductIn({ may, hands, space = [] }: Exercise, set: Run, run: R
   const isChoice = (path: string): boolean =>
     space.some((one) => one.path === path && one.values.some((value) => value === is.get(path)));
   const isKept =
-    isSame(set.scenario, run.scenario) &&
+    isAlike(set.scenario, run.scenario) &&
     set.seed === run.seed &&
     (set.mode === run.mode || isFree('rule')) &&
     run.interventions.length - own.length === set.interventions.length &&
-    own.every((act) => isFree(act.kind === 'invoke' ? act.client : act.kind)) &&
+    own.every((act) => isFree(freedomFor(act))) &&
     [...was.keys(), ...is.keys()].every(
       (path) =>
         was.get(path) === is.get(path) || isChoice(path) || (isFree('rule') && OF_RULE.test(path)),

@@ -8,24 +8,54 @@ import { parseShape } from '../format/shape.ts';
 import { intervention, mode, parseScenario, setting } from '../scenario/schema.ts';
 import { resolveScenario } from '../scenario/settings.ts';
 import type { Intervention, Scenario } from '../scenario/types.ts';
-import { conditionsOf, readingsIn } from './conditions.ts';
+import { OUTCOMES, conditionsOf, readingsIn } from './conditions.ts';
 import { isReadable, readingOf } from './names.ts';
-import { cellsOf, withSettings } from './rules.ts';
+import { cellsOf, freedomFor, withSettings } from './rules.ts';
 import { scenesOf } from './scenes.ts';
 import type { Scene } from './scenes.ts';
 import { LESSON_LIMITS as MOST } from './types.ts';
 import type { Lesson, LessonStep } from './types.ts';
+import { askedIn } from './worlds.ts';
 
 type Refused = ReturnType<typeof refused>;
+
+/** Kinds of act that an exercise can leave free; a phone's acts go by its client. */
+const DEEDS: readonly Exclude<Intervention['kind'], 'invoke'>[] = [
+  'cut',
+  'heal',
+  'crash',
+  'restart',
+  'block',
+  'unblock',
+  'hold',
+  'release',
+  'pause',
+  'resume',
+  'skew',
+  'set',
+  'storm',
+  'move',
+  'members',
+  'switch',
+  'message',
+  'answer',
+];
 
 const may = v.exactOptional;
 const time = micros(0, LIMITS.played);
 const value = v.union([v.pipe(v.number(), v.finite('number')), text, v.boolean(), v.null()]);
 
+const among = v.union([
+  v.pipe(v.number(), v.finite('number')),
+  v.picklist(OUTCOMES),
+  v.boolean(),
+  v.null(),
+]);
+
 const conditions = list(
   v.union([
     v.strictTuple([text, v.picklist(['is', '>=', '<=']), value]),
-    v.strictTuple([text, v.literal('in'), list(value, MOST.values, 1)]),
+    v.strictTuple([text, v.literal('in'), list(among, MOST.values, 1)]),
   ]),
   MOST.conditions,
   1,
@@ -51,7 +81,7 @@ const run = {
   interventions: may(list(intervention, MOST.acts)),
 };
 
-const option = v.strictObject({ say: may(word), if: conditions, reply: may(word) });
+const option = v.strictObject({ say: may(word), if: conditions, reply: may(word), why: may(word) });
 
 const dimension = v.strictObject({
   say: word,
@@ -64,6 +94,7 @@ const exercise = v.strictObject({
   may: may(list(id, LIMITS.clients)),
   hands: may(integer(0, LIMITS.interventions)),
   hint: may(word),
+  notes: may(list(v.strictObject({ if: conditions, say: word }), MOST.notes)),
   offers: may(list(deed, MOST.offers)),
   space: may(list(dimension, MOST.dimensions)),
   answers: may(v.literal(true)),
@@ -124,8 +155,9 @@ export const wordsOf = ({ say, bet, exercise }: LessonStep): readonly string[] =
   [
     say,
     bet?.ask,
-    ...(bet?.options.flatMap((one) => [one.say, one.reply]) ?? []),
+    ...(bet?.options.flatMap((one) => [one.say, one.reply, one.why]) ?? []),
     exercise?.hint,
+    ...(exercise?.notes?.map((one) => one.say) ?? []),
     ...(exercise?.space?.map((one) => one.say) ?? []),
   ].filter((name) => name !== undefined);
 
@@ -156,6 +188,25 @@ function checkNames(step: LessonStep, { shown }: Scene, scenario: Scenario): Ref
   return unread === undefined ? null : unknown('', 'reading', unread);
 }
 
+/** What it leaves free exists, and its own buttons keep to that. */
+function checkFree({ exercise }: LessonStep, scene: Scene, { clients }: Scenario): Refused | null {
+  const { may: free, offers = [], answers } = exercise ?? {};
+  const names = ['rule', ...DEEDS, ...clients.map((client) => client.id)];
+  const stranger = free?.find((name) => !names.includes(name));
+  if (stranger !== undefined) {
+    const parameters = {
+      expected: ['rule', ...DEEDS, ...clients.slice(0, 2).map((client) => client.id)].join(' | '),
+      received: stranger,
+    };
+    return refused('out-of-range', 'exercise.may', parameters);
+  }
+  const barred = offers.findIndex((act) => free && !free.includes(freedomFor(act)));
+  if (barred >= 0)
+    return refused('contradicts', `exercise.offers.${barred}`, either('exercise.may'));
+  const hasStakes = [scene, scene.before].some((one) => one && askedIn(one.run));
+  return answers && !hasStakes ? refused('missing', 'acts') : null;
+}
+
 /** Its run, and that run with all that its exercise offers. */
 function checkRuns({ exercise }: LessonStep, { run: own, until }: Scene): Parsed<Scenario> {
   const offered = (exercise?.offers ?? []).map((act) => ({ ...act, at: until + 1 }));
@@ -178,7 +229,7 @@ function checkStep(lesson: Lesson, index: number, scenes: readonly Scene[]): Ref
   const said = Object.values(lesson.words ?? {});
   const unsaid = wordsOf(step).find((name) => !said.some((all) => Object.hasOwn(all, name)));
   return unsaid === undefined
-    ? checkNames(step, scene, scenario.value)
+    ? (checkNames(step, scene, scenario.value) ?? checkFree(step, scene, scenario.value))
     : unknown('', 'words', unsaid);
 }
 

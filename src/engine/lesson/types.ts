@@ -27,6 +27,8 @@ export interface BetOption {
   readonly if: readonly Condition[];
   /** Said to whoever chose it, if it was wrong. */
   readonly reply?: string;
+  /** Said if it was right, to whoever gets no reply: one can be right for a wrong reason. */
+  readonly why?: string;
 }
 
 export interface Bet {
@@ -49,6 +51,8 @@ export interface Exercise {
   /** How many acts at most. */
   readonly hands?: number;
   readonly hint?: string;
+  /** The first whose conditions hold of the reader's run stands in the caption's place. */
+  readonly notes?: readonly { readonly if: readonly Condition[]; readonly say: string }[];
   /** Acts that get a button of their own. */
   readonly offers?: readonly LessonDeed[];
   readonly space?: readonly Dimension[];
@@ -105,6 +109,7 @@ export const LESSON_LIMITS = {
   options: 4,
   conditions: 6,
   offers: 6,
+  notes: 6,
   dimensions: 2,
   values: 8,
   words: 200,

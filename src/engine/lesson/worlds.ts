@@ -40,20 +40,28 @@ export interface World {
   readonly oneStory: boolean;
 }
 
-/** Of the first payment by hand and the first check after it; null: there are none. */
-export function stakesIn(simulation: Simulation): Stakes | null {
-  const { run, now: until, scenario } = simulation;
-  const asked = run.interventions.filter((act) => act.kind === 'invoke');
+/** The first payment by hand, its amount, and the first check after it; null: there are none. */
+export function askedIn({ interventions }: Run) {
+  const asked = interventions.filter((act) => act.kind === 'invoke');
   for (const payment of asked) {
-    const { act, at, client } = payment;
+    const { act, at } = payment;
     if (act.kind !== 'change' || act.change.kind !== 'pay') continue;
     const check = asked.find((one) => one.act.kind === 'check' && one.at > at);
-    const { service } = scenario.clients.find(({ id }) => id === client)!;
-    const { data } = simulation.begins(service, act.key);
-    if (!check || data === null || !tellsNumbers(scenario.services[service]!)) return null;
-    return { run, until, payment, check, balances: [data, data - act.change.amount] };
+    return check ? { payment, check, amount: act.change.amount } : null;
   }
   return null;
+}
+
+/** Null: nobody pays and asks, or what they ask for is more than a number. */
+export function stakesIn(simulation: Simulation): Stakes | null {
+  const { run, now: until, scenario } = simulation;
+  const asked = askedIn(run);
+  if (!asked) return null;
+  const { payment, check, amount } = asked;
+  const { service } = scenario.clients.find(({ id }) => id === check.client)!;
+  const { data } = simulation.begins(service, check.act.key);
+  if (data === null || !tellsNumbers(scenario.services[service]!)) return null;
+  return { run, until, payment, check, balances: [data, data - amount] };
 }
 
 function worldOf({ run: given, until, payment, check }: Stakes, answers: Answers, pays: boolean) {
@@ -96,12 +104,11 @@ export const judgeAnswers = (stakes: Stakes): readonly Judged[] =>
 
 export const isSound = ({ refused, oneStory }: World): boolean => oneStory && refused.length === 0;
 
-/** Answers that nobody can fault. `hears`: the second machine knows its world, and may answer by it. */
-export function faultless(stakes: Stakes, hears: boolean): readonly Answers[] {
+/** How many pairs of answers nobody can fault. `hears`: the second machine knows its world, and may answer by it. */
+export function faultless(stakes: Stakes, hears: boolean): number {
   const all = judgeAnswers(stakes);
   const isSoundUnpaid = ({ worlds }: Judged): boolean => isSound(worlds[1]!);
   return all
     .filter(({ worlds }) => isSound(worlds[0]!))
-    .filter((one) => (hears ? all.some(isSoundUnpaid) : isSoundUnpaid(one)))
-    .map(({ answers }) => answers);
+    .filter((one) => (hears ? all.some(isSoundUnpaid) : isSoundUnpaid(one))).length;
 }

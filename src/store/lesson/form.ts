@@ -5,6 +5,7 @@ import type { Run, Scenario } from '../../engine/index.ts';
 export {
   LESSON_LIMITS,
   READINGS,
+  allMet,
   cellsOf,
   isMet,
   isNamed,

@@ -5,7 +5,7 @@ import type { Storage } from '../state/storage.ts';
 
 const KEY = 'cap-local-lesson';
 
-const nameOf = ({ seed, interventions }: Run): string => `${seed} ${interventions[0]?.at}`;
+export const nameOf = ({ seed, interventions }: Run): string => `${seed} ${interventions[0]?.at}`;
 
 export function keepDraft(storage: Storage, run: Run, draft: LessonDraft): void {
   try {

@@ -29,7 +29,7 @@ import { RUN_END } from '../run/pacing.ts';
 import { switched } from '../run/tuning.ts';
 import type { App } from '../state/app.ts';
 import type { Language, State } from '../state/state.ts';
-import { keepDraft, keptDraft } from './kept.ts';
+import { keepDraft, keptDraft, nameOf } from './kept.ts';
 import { readingsOf } from './questions.ts';
 
 /** The run that a lesson is made of, as it stood. */
@@ -73,16 +73,16 @@ const SHORTEST_END: Micros = 1_200_000;
 const LONGEST_WAIT: Micros = 4_000_000;
 
 const EMPTY: LessonDraft = { title: '', acts: {}, task: null, closing: '' };
-const drafts = new WeakMap<App, StoreApi<LessonDraft>>();
+const drafts = new WeakMap<App, { readonly of: string; readonly draft: StoreApi<LessonDraft> }>();
 
-/** What was written stays: the teacher may go back to the map and act again, or reload. */
-export function draftOf(app: App): StoreApi<LessonDraft> {
+/** What was written for a run stays: the teacher may go back to the map and act again, or reload. */
+export function draftOf(app: App, run: Run): StoreApi<LessonDraft> {
   const known = drafts.get(app);
-  if (known) return known;
-  const { storage, store } = app;
-  const draft = createStore<LessonDraft>(() => keptDraft(storage, store.getState().run) ?? EMPTY);
-  draft.subscribe((written) => keepDraft(storage, store.getState().run, written));
-  drafts.set(app, draft);
+  if (known?.of === nameOf(run)) return known.draft;
+  const { storage } = app;
+  const draft = createStore<LessonDraft>(() => keptDraft(storage, run) ?? EMPTY);
+  draft.subscribe((written) => keepDraft(storage, run, written));
+  drafts.set(app, { of: nameOf(run), draft });
   return draft;
 }
 

@@ -4,14 +4,14 @@
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import { haveSameActs, isSameRun, isSound, parseLesson, scenesOf } from '../../engine/index.ts';
+import { isSameRun, isAlike, isSound, parseLesson, scenesOf } from '../../engine/index.ts';
 import type { Lesson, LessonStep, Parsed, Run, Scene, World } from '../../engine/index.ts';
 import { openExaminer } from '../../worker/trial/client.ts';
 import type { OpenExaminer } from '../../worker/trial/client.ts';
 import { OPENING_SCENARIO } from '../run/first-run.ts';
 import type { App } from '../state/app.ts';
 import type { LessonPlace, State } from '../state/state.ts';
-import { CLOSED, UNTRIED, stepOf } from './progress.ts';
+import { CLOSED, UNTRIED, isSpaceTried, stepOf } from './progress.ts';
 import type { Progress, Unplayable } from './progress.ts';
 import { inquire } from './questions.ts';
 import { referee } from './referee.ts';
@@ -139,8 +139,9 @@ export class Player {
     if (!lesson || cells) return;
     this.store.setState({ cells: [] });
     const line = inquire(this.open, { kind: 'space', lesson, step }, (answer) => {
-      if (answer.kind !== 'cell') this.refuse({ kind: 'failed' });
-      else this.store.setState({ cells: [...(this.now.cells ?? []), answer.cell] });
+      if (answer.kind !== 'cell') return this.refuse({ kind: 'failed' });
+      this.store.setState({ cells: [...(this.now.cells ?? []), answer.cell] });
+      if (isSpaceTried(this.now)) line.close();
     });
     this.ends.push(line.close);
   }
@@ -167,7 +168,7 @@ export class Player {
     if (!sent || !judged) return;
     this.sent = null;
     for (const [position, { worlds }] of judged.entries()) {
-      const world = worlds.find(({ run }) => haveSameActs(run, sent));
+      const world = worlds.find(({ run }) => isAlike(run, sent));
       if (world) return this.answer(position, world.pays);
     }
   }
@@ -271,6 +272,7 @@ export class Player {
     if (!lesson || phase !== 'over' || right === undefined) return;
     const line = inquire(this.open, { kind: 'seeds', lesson, step, right }, (answer) => {
       if (answer.kind === 'seeds') this.store.setState({ seeds: answer });
+      if (answer.kind !== 'seeds' || answer.isLast) line.close();
     });
     this.ends.push(line.close);
   }
@@ -309,7 +311,7 @@ export class Player {
     const step = Math.min(place.step, read.value.steps.length - 1);
     const { run: set, until } = this.now.scenes[step]!;
     const { exercise } = read.value.steps[step]!;
-    this.go(step, !!exercise && !exercise.answers && (playhead > until || !isSameRun(run, set)));
+    this.go(step, !!exercise && !exercise.answers && (playhead > until || !isAlike(run, set)));
     if (exercise?.answers) this.sent = run;
   }
 

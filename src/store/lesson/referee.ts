@@ -1,5 +1,5 @@
 /** Holds the run on screen against an exercise's goal, again whenever it has changed or gone on. */
-import { allMet, conductIn, readingsIn } from '../../engine/index.ts';
+import { conductIn, isReached, readingsFor } from '../../engine/index.ts';
 import type { Exercise, Scene } from '../../engine/index.ts';
 import type { OpenExaminer } from '../../worker/trial/client.ts';
 import type { App } from '../state/app.ts';
@@ -28,7 +28,7 @@ export function referee({
   let asked: Pick<State, 'run' | 'playhead'> | null = null;
   let isWaiting = false;
   let solution: Attempt['solution'] = null;
-  const names = readingsIn(exercise.goal);
+  const names = readingsFor(exercise);
   const look = (): void => {
     const { run, playhead } = store.getState();
     if (isWaiting || (asked?.run === run && asked.playhead === playhead)) return;
@@ -48,7 +48,7 @@ export function referee({
     const conduct = conductIn(exercise, scene.run, asked.run);
     // Before the step's own acts are over, too little has happened to judge.
     const solves =
-      asked.playhead >= scene.until && !conduct.foul && allMet(exercise.goal, readings);
+      asked.playhead >= scene.until && !conduct.foul && isReached(exercise.goal, readings);
     if (solution?.run !== asked.run) solution = solves ? asked : null;
     tell({ live: { readings, conduct }, solution });
     look();

@@ -116,7 +116,7 @@ export function MapChips({
           fontSize={m.line}
           className="map-strong"
         >
-          {statement}
+          <tspan className="map-statement">{statement}</tspan>
           {copies === 'behind' && short(chip.short)}
         </text>
       )}

@@ -38,7 +38,7 @@ export const en = {
     questions: {
       example: [
         'Explain CAP with an example.',
-        'Five station boards, one broken cable. The board that is cut off can say “please wait”, or show the last it heard. The first is never wrong but sometimes silent; the second always answers but may be old. While the cable is broken there is no third way.',
+        'Five station boards, one broken cable. The board that is cut off can say “please wait”, or show the last it heard. The first is never wrong but sometimes silent; the second always answers but may be old. While the cable is broken, no board is both always right and always answering.',
       ],
       shop: [
         'CP or AP for a shop?',
@@ -62,7 +62,7 @@ export const en = {
       ],
       overlap: [
         'Does R + W > N make it strongly consistent?',
-        'A read then meets the newest finished write. But a quorum is not a lock: two who read before either wrote both succeed.',
+        'No. With strict quorums and good clocks a read meets the newest finished write. But during an unfinished write, one reader can see the new value and a later one the old. And a quorum is not a lock: two who read before either wrote both succeed.',
       ],
       pacelc: [
         'What does PACELC add?',

@@ -49,7 +49,7 @@ export const hiLatn: CardMessages = {
     questions: {
       example: [
         'CAP ko example se samjhaiye.',
-        'Paanch station boards, ek tooti cable. Jo board alag ho gaya, woh ya “rukiye” kahega, ya aakhri suni khabar dikhayega. Pehla kabhi galat nahi, par kabhi chup rehta hai. Doosra hamesha jawab deta hai, par purana ho sakta hai. Cable tooti rehne tak teesra raasta nahi hai.',
+        'Paanch station boards, ek tooti cable. Jo board alag ho gaya, woh ya “rukiye” kahega, ya aakhri suni khabar dikhayega. Pehla kabhi galat nahi, par kabhi chup rehta hai. Doosra hamesha jawab deta hai, par purana ho sakta hai. Cable tooti ho, toh hamesha sahi aur hamesha jawab, dono nahi milte.',
       ],
       shop: [
         'Online dukaan ke liye CP ya AP?',
@@ -73,7 +73,7 @@ export const hiLatn: CardMessages = {
       ],
       overlap: [
         'Kya R + W > N se strong consistency milti hai?',
-        'Tab read ko sabse naya poora hua write mil jaata hai. Par quorum lock nahi hai: do payments likhne se pehle padh lein, toh dono ho jaate hain.',
+        'Nahi. Quorum strict ho aur ghadiyan sahi, toh read ko sabse naya poora hua write milta hai. Par write adhoora ho, toh ek ko naya aur uske baad wale ko purana dikh sakta hai. Aur quorum lock nahi hai: do payments likhne se pehle padh lein, toh dono ho jaate hain.',
       ],
       pacelc: [
         'PACELC mein naya kya hai?',

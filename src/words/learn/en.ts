@@ -57,10 +57,6 @@ const readings = {
     () => 'Faultless answers',
     'Of all six pairs of answers, those that answer everybody and fit one story in both worlds.',
   ],
-  'faultless.waiting': [
-    () => 'Faultless by waiting',
-    'Faultless pairs in which the second machine gives no answer.',
-  ],
   broken: [(p: Named) => `Promise “${p.name}” broken`, 'How often this run broke it.'],
 } satisfies Record<string, readonly [(p: Named) => string, string]>;
 
@@ -99,7 +95,7 @@ export const en = {
     toCard: 'The card',
     finish: 'Finish',
     led: 'The lesson leads here. Your turn comes at “Do”.',
-    sayIt: 'Say it in your own words:',
+    sayIt: 'Say it aloud:',
     otherwise: 'This run came out otherwise.',
     refused: 'This lesson cannot be played.',
     notOne: (p: { step: number; right: number }) =>

@@ -7,7 +7,7 @@ export const hiLatn: LearnMessages = {
     sees: [(p) => `${p.name} ko dikha`, 'Phone ke aakhri balance check mein kya aaya.'],
     told: [(p) => `${p.name} ko confirm hua`, 'Woh saare payments jin par is phone ko Paid dikha.'],
     taken: [
-      (p) => `${p.name} ke kate`,
+      (p) => `${p.name} ke paise kate`,
       'Is phone ke woh payments jo sabse naye balance mein hain, confirm hon ya na hon.',
     ],
     waitedMs: [(p) => `${p.name} ka wait`, 'Aakhri payment mein tap se jawab tak ka time.'],
@@ -37,7 +37,7 @@ export const hiLatn: LearnMessages = {
     oldestMs: [() => 'Sabse purana jawab', 'Koi jawab zyada se zyada kitni der se purana tha.'],
     lost: [() => 'Confirm hokar gayab', 'Confirm hue badlav jo ab kisi copy mein nahi.'],
     lostToClock: [
-      () => 'Pehle wale payment se mite',
+      () => 'Purane ne naya payment hataya',
       'Confirm hue badlav jinko aage chalti ghadi wale purane badlav ne hata diya.',
     ],
     agree: [() => 'Copies ek jaisi', 'Sab chalu copies mein ek hi cheez hai ya nahi.'],
@@ -57,10 +57,6 @@ export const hiLatn: LearnMessages = {
     faultless: [
       () => 'Bina kami ke jawab',
       'Jawabon ki chhe jodiyon mein se woh, jinmein dono duniya mein sabko jawab aur ek hi kahani mile.',
-    ],
-    'faultless.waiting': [
-      () => 'Rukkar bina kami ke',
-      'Bina kami ki woh jodiyan jinmein doosri machine jawab nahi deti.',
     ],
     broken: [(p) => `Vaada “${p.name}” toota`, 'Is run mein yeh kitni baar toota.'],
   },
@@ -97,7 +93,7 @@ export const hiLatn: LearnMessages = {
     toCard: 'Card dekhiye',
     finish: 'Khatam',
     led: 'Abhi lesson chal raha hai. Aapki baari “Kijiye” mein aayegi.',
-    sayIt: 'Apne shabdon mein kahiye:',
+    sayIt: 'Ek baar bolkar dekhiye:',
     otherwise: 'Is run ka nateeja alag nikla.',
     refused: 'Yeh lesson nahi chal sakta.',
     notOne: (p) =>
@@ -112,7 +108,7 @@ export const hiLatn: LearnMessages = {
     justShow: 'Bas dikha dijiye',
     show: 'Nateeja dikhaiye',
     youSaid: 'Aapne kaha',
-    runSays: 'Run mein hua',
+    runSays: 'Nateeja',
     right: 'Aapne sahi kaha',
     marking: 'Run padha ja raha hai …',
     seeds: (p) => `Alag delays ke saath ${p.runs} baar chalaya, ${p.same} baar yahi hua.`,

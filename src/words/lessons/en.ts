@@ -16,7 +16,8 @@ export const en = {
     twoYeses: 'Andheri can ask nobody. If it said yes, two yeses could spend the same money.',
     noSide: 'Your turn: cut cables until no side has the three copies it needs.',
     twoCuts: 'One cut always leaves three together. Make two.',
-    afterwards: 'Right-or-nothing refuses those who cannot reach most copies. The others carry on.',
+    afterwards:
+      'Right-or-nothing refuses whoever cannot reach most copies. If one side has most, it carries on. If none has, nobody does.',
   },
   always: {
     title: 'Always an answer',
@@ -31,15 +32,21 @@ export const en = {
     rs100: '₹100: who paid first wins',
     rs200: '₹200',
     error: 'The copies report an error',
-    noList: 'Each copy kept a balance, not a list of payments. There is nothing to add up.',
+    noList:
+      'Each copy kept a balance, not a list of payments. The balance with the later time stamp replaces the other.',
     noFirst: 'No copy knows who was first. The newest clock wins.',
-    silently: 'They settle it silently. Only the people know.',
+    silently:
+      'They settle it silently: the balance with the later time stamp stays. Only the people know.',
+    newest:
+      'Not because the north is larger: Ravi’s balance has the later time stamp, so it replaces Asha’s.',
     loseOne: 'Your turn: make this rule lose a confirmed payment.',
     cutPayRepair: 'Cut, let both pay, repair.',
     withoutCut: 'Lose one again, without cutting anything.',
     quickly: 'Let Ravi pay while Asha’s payment is still on its way to him.',
-    earlierWins: 'The south is cut off. Make the earlier payment wipe out the later one.',
+    earlierWins:
+      'Time stamps come from each machine’s own clock. The south is cut off: make the earlier payment wipe out the later one.',
     clockAhead: 'Put the south’s clock ahead. Let Asha pay, then Ravi. Repair.',
+    lookedNewer: 'One clock ran ahead, so the earlier payment looked like the newer one, and won.',
     afterwards: 'It is not only late. What was confirmed can be gone, and no error says so.',
   },
   likes: {
@@ -54,16 +61,21 @@ export const en = {
     sameInstant: 'A few: those of the same instant',
     none: 'None',
     added:
-      'So it was with the wallet, where one number replaced another. Here each city’s count is kept, and they are added.',
-    noOrder: 'Adding does not care who was first.',
+      'So it was with the wallet. Here each city’s count is kept, and all are added. New likes are still coming in.',
+    noOrder:
+      'Adding does not care who was first. Signs differ only by new likes that are still on their way.',
+    keptApart:
+      'Each city’s count is kept, and all are added. Signs differ only by new likes that are still on their way.',
     seats:
-      'The same counter now sells 90 seats. Sell in all three cities during the cut, and promise no seat twice.',
+      'Now the counter sells 90 seats. Cut apart, each city thinks it has all 90. Keep all three selling, but no seat twice.',
     how: 'The seats are',
     counter: 'One stock for all',
     shares: 'Shared out before',
     beforeTheCut: 'During the cut nobody can ask. What could be agreed before it?',
+    ownThirty:
+      'Each city sells only its own 30. Its sign still counts the others’ 60: it has not heard of their sales.',
     afterwards:
-      'If two truths can be joined without deciding, always answer. If not, somebody pays for the second yes.',
+      'If changes can be added up later, like likes, always answer. If only one can win, like a seat, share it out first, or refuse.',
   },
   boards: {
     title: 'Wait or guess',
@@ -73,7 +85,7 @@ export const en = {
     guesses:
       'The same cut, but boards may guess. Borivali shows the last it heard. Guessing is never silent.',
     controlOff:
-      'Boards must agree again. This time the control room is cut off, and goes on announcing.',
+      'Boards must agree again. This time the line breaks south of Dadar. The control room, behind the cut, goes on announcing.',
     whatAtDadar: 'What will Dadar show?',
     rightTime: 'The right time: the boards agree',
     pleaseWait: 'Wait',
@@ -81,13 +93,17 @@ export const en = {
     lastNews: 'They agree on the last news that reached them. The train has not heard of it.',
     threeOfFive: 'Dadar and the north are three of five. They may answer.',
     withAge:
-      'The north has been cut off for 20 s. Choose what boards do, so that people there hear something, but nothing too old.',
+      'The north has been cut off for 20 s. What should its boards have done? Answer sometimes, but with nothing too old.',
     aBoard: 'A board',
     wait: 'Waits',
     guess: 'Guesses',
     'say-how-old': 'Says how old',
     between: 'There is something between waiting and guessing.',
-    afterwards: 'Consistent means one story, not the truth. “As of 9 s ago” is an honest answer.',
+    thenWaits:
+      'At first the boards answered, and said how old their news was. By now it is too old, so they say: wait.',
+    tooOld: 'Everybody is answered, but the news gets older and older, and nobody is warned.',
+    afterwards:
+      'Consistent means one story, not the truth. A board that says how old its news is, like these, answers honestly.',
   },
   pending: {
     title: 'Pending',
@@ -104,6 +120,10 @@ export const en = {
     threeDecide: 'Ravi’s side has three of five copies: enough to answer him.',
     twice: 'Your turn: make Asha pay twice for one ₹200 basket.',
     again: 'Cut once her payment has reached BKC. After Pending, repair. What do people do then?',
+    tooEarly: 'Too early: her payment never arrived. Start again, and cut a moment later.',
+    justRight: '₹200 was taken, and she sees Pending. Repair the cables. What do people do next?',
+    tooLate:
+      'She was told Paid for all that was taken. Start again, and cut just as her payment reaches BKC.',
     afterwards: 'Pending means: it may have happened. Ask what became of it; do not pay again.',
   },
   sunny: {

@@ -20,7 +20,7 @@ export const hiLatn: LessonMessages = {
     noSide: 'Aapki baari: cables aise kaatiye ki kisi side ke paas teen copies na bachein.',
     twoCuts: 'Ek cut ke baad teen copies saath reh jaati hain. Do cut lagaiye.',
     afterwards:
-      '“Sahi, warna nahi” unko mana karta hai jo majority tak nahi pahunch sakte. Baaki sab ka kaam chalta rehta hai.',
+      'Jo majority tak nahi pahunch sakta, usko mana hota hai. Kisi side mein majority ho, toh woh chalti hai. Warna koi nahi.',
   },
   always: {
     title: 'Jawab zaroor',
@@ -36,15 +36,21 @@ export const hiLatn: LessonMessages = {
     rs100: '₹100: pehla payment jeetega',
     rs200: '₹200',
     error: 'Copies error dengi',
-    noList: 'Har copy ke paas sirf balance tha, payments ki list nahi. Jodne ko kuch hai hi nahi.',
+    noList:
+      'Har copy ke paas sirf balance tha, payments ki list nahi. Baad ke time stamp wala balance doosre ko hata deta hai.',
     noFirst: 'Pehle kaun tha, kisi copy ko pata nahi. Ghadi ke hisaab se naya jeetta hai.',
-    silently: 'Copies chupchaap hisaab mila leti hain. Pata sirf Asha aur Ravi ko hai.',
+    silently:
+      'Koi error nahi: baad ke time stamp wala balance chupchaap reh jaata hai. Pata sirf Asha aur Ravi ko hai.',
+    newest:
+      'Isliye nahi ki North bada hai. Ravi ke balance ka time stamp baad ka hai, toh woh Asha wale ko hata deta hai.',
     loseOne: 'Aapki baari: is rule se ek confirm hua payment gayab karwaiye.',
     cutPayRepair: 'Kaatiye, dono ka payment kijiye, phir repair.',
     withoutCut: 'Ek payment phir gayab karwaiye, is baar bina kuch kaate.',
     quickly: 'Asha ka payment raaste mein ho, tabhi Ravi ka payment kijiye.',
-    earlierWins: 'South alag hai. Kuch aisa kijiye ki pehle wala payment baad wale ko mita de.',
+    earlierWins:
+      'Time stamp har machine ki apni ghadi se lagta hai. South alag hai: pehle wale payment se baad wala mitwaiye.',
     clockAhead: 'South ki ghadi aage kijiye. Pehle Asha ka payment, phir Ravi ka. Phir repair.',
+    lookedNewer: 'Ek ghadi aage thi, isliye purana payment naya laga, aur wahi jeeta.',
     afterwards:
       'Baat sirf deri ki nahi. Jo confirm hua tha woh gayab ho sakta hai, aur koi error nahi aata.',
   },
@@ -61,16 +67,21 @@ export const hiLatn: LessonMessages = {
     sameInstant: 'Thode se: jo ek saath aaye',
     none: 'Ek bhi nahi',
     added:
-      'Wallet mein aisa hua tha: ek number ne doosre ko hata diya. Yahan har sheher ki ginti alag rakhkar jodi jaati hai.',
-    noOrder: 'Jodne mein isse farak nahi padta ki pehle kaun aaya.',
+      'Wallet mein aisa hua tha. Yahan har sheher ki ginti alag rakhkar jodi jaati hai. Naye likes abhi bhi aa rahe hain.',
+    noOrder:
+      'Jodne mein order se farak nahi padta. Boards mein antar sirf naye likes ka hai, jo abhi raaste mein hain.',
+    keptApart:
+      'Har sheher ki ginti alag rakhkar jodi jaati hai. Boards mein antar sirf raaste ke naye likes ka hai.',
     seats:
-      'Ab wahi counter 90 seats bech raha hai. Cut mein teenon sheheron mein bechiye, par koi seat do baar nahi.',
+      'Ab counter 90 seats bech raha hai. Cut mein har sheher ko lagta hai, saari uski hain. Teenon bechein, par koi seat do baar nahi.',
     how: 'Seats',
     counter: 'Sabka ek stock',
     shares: 'Pehle se baanti hui',
     beforeTheCut: 'Cut mein kisi se pooch nahi sakte. Usse pehle kya tay ho sakta tha?',
+    ownThirty:
+      'Har sheher sirf apni 30 bechta hai. Board par baaki do ki 60 bachi dikhti hain: unki sale ki khabar nahi aayi.',
     afterwards:
-      'Do sach bina faisle ke jud sakein, toh hamesha jawab dijiye. Warna doosri haan ki keemat kisi ko chukani padegi.',
+      'Badlav baad mein jud sakein, jaise likes, toh hamesha jawab dijiye. Cheez ek hi ko milni ho, jaise seat, toh pehle baantiye, warna mana kijiye.',
   },
   boards: {
     title: 'Intezaar ya andaaza',
@@ -81,7 +92,7 @@ export const hiLatn: LessonMessages = {
     guesses:
       'Wahi cut, par ab andaaza chalega. Borivali aakhri suni hui khabar dikhata hai. Andaaza kabhi chup nahi rehta.',
     controlOff:
-      'Ab phir boards ka ek hona zaroori hai. Is baar control room alag hoga, aur announce karta rahega.',
+      'Ab phir boards ka ek hona zaroori hai. Is baar line Dadar ke south mein kategi. Control room udhar se announce karta rahega.',
     whatAtDadar: 'Dadar mein kya dikhega?',
     rightTime: 'Sahi time: boards ek jaise hain',
     pleaseWait: 'Rukiye',
@@ -90,14 +101,17 @@ export const hiLatn: LessonMessages = {
       'Boards us aakhri khabar par ek hain jo un tak pahunchi. Train ko usse koi matlab nahi.',
     threeOfFive: 'Dadar aur North milkar paanch mein se teen hain. Woh jawab de sakte hain.',
     withAge:
-      'North 20 s se alag hai. Boards kya karenge, chuniye: wahan kuch toh dikhe, par bahut purana nahi.',
+      'North 20 s se alag hai. Itni der boards ko kya karna tha? Kuch jawab toh milein, par bahut purane nahi.',
     aBoard: 'Board',
     wait: 'Ruke',
     guess: 'Andaaza de',
     'say-how-old': 'Bataye kitna purana',
     between: 'Intezaar aur andaaze ke beech bhi ek raasta hai.',
+    thenWaits:
+      'Pehle boards ne jawab diya, aur bataya ki khabar kitni purani hai. Ab woh bahut purani hai, isliye: rukiye.',
+    tooOld: 'Jawab sabko milta hai, par khabar purani hoti jaati hai, aur kisi ko pata nahi.',
     afterwards:
-      'Consistent ka matlab ek hi kahani hai, sach nahi. “9 s pehle ki khabar” ek imaandaar jawab hai.',
+      'Consistent ka matlab ek hi kahani hai, sach nahi. Jo board khabar ki umar bhi bataye, jaise yeh, uska jawab imaandaar hai.',
   },
   pending: {
     title: 'Pending',
@@ -116,6 +130,11 @@ export const hiLatn: LessonMessages = {
     twice: 'Aapki baari: ₹200 ke ek hi saamaan ke liye Asha ke paise do baar katwaiye.',
     again:
       'Payment BKC pahunchte hi kaatiye. Pending aaye, toh repair. Pending dekhkar aam taur par kya kiya jaata hai?',
+    tooEarly:
+      'Cut jaldi lag gaya: payment pahuncha hi nahi. Phir se kijiye, aur thoda baad mein kaatiye.',
+    justRight:
+      '₹200 kat gaye, aur phone par Pending hai. Cables repair kijiye. Ab aam taur par kya hota hai?',
+    tooLate: 'Jitna kata, sab par Paid dikha. Phir se kijiye: payment BKC pahunchte hi kaatiye.',
     afterwards: 'Pending ka matlab: shayad ho gaya. Pehle status poochiye; dobara pay mat kijiye.',
   },
   sunny: {

@@ -4,6 +4,8 @@ import type { Cell, Lesson, Marked, Readings, Sitting } from '../../engine/index
 
 /** A bet is held against the first so many seeds from 1 on, leaving out its own. */
 const SEEDS = 20;
+/** Micros of model time for all of them: a long bet gets fewer. */
+const SEEDS_BUDGET = 1_200_000_000;
 
 export type ToExaminer =
   | { readonly kind: 'walk'; readonly lesson: Lesson }
@@ -26,7 +28,12 @@ export type FromExaminer =
   /** One for each step, in their order. */
   | { readonly kind: 'marked'; readonly marked: Marked }
   | { readonly kind: 'read'; readonly readings: Readings }
-  | { readonly kind: 'seeds'; readonly same: number; readonly runs: number }
+  | {
+      readonly kind: 'seeds';
+      readonly same: number;
+      readonly runs: number;
+      readonly isLast: boolean;
+    }
   | { readonly kind: 'cell'; readonly cell: Cell }
   | { readonly kind: 'failed' };
 
@@ -47,11 +54,12 @@ function* answersTo(question: ToExaminer, reader: Reader): Generator<FromExamine
     for (const cell of trySpace(step.exercise!, scene)) yield { kind: 'cell', cell };
     return;
   }
-  for (let runs = 1, same = 0; runs <= SEEDS; runs++) {
+  const all = Math.min(SEEDS, Math.floor(SEEDS_BUDGET / scenesOf(lesson)[question.step]!.until));
+  for (let runs = 1, same = 0; runs <= all; runs++) {
     const other = withSeed(lesson, runs < lesson.run.seed ? runs : runs + 1);
     const { right } = markStep(step, scenesOf(other)[question.step]!);
     if (right.length === 1 && right[0] === question.right) same += 1;
-    yield { kind: 'seeds', same, runs };
+    yield { kind: 'seeds', same, runs, isLast: runs === all };
   }
 }
 

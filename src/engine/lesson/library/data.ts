@@ -44,7 +44,7 @@ export const likes: Lesson = {
             ],
             reply: 'noOrder',
           },
-          { say: 'none', if: [['lost', 'is', 0]] },
+          { say: 'none', if: [['lost', 'is', 0]], why: 'keptApart' },
         ],
       },
     },
@@ -64,6 +64,15 @@ export const likes: Lesson = {
         ],
         may: [],
         hint: 'beforeTheCut',
+        notes: [
+          {
+            if: [
+              ['oversold', 'is', 0],
+              ['placesSelling', 'is', 3],
+            ],
+            say: 'ownThirty',
+          },
+        ],
         space: [{ say: 'how', path: SEATS, values: ['counter', 'shares'] }],
       },
     },
@@ -104,7 +113,7 @@ export const boards: Lesson = {
         options: [
           { say: 'rightTime', if: [['dadar.missed', 'is', 0]], reply: 'lastNews' },
           { say: 'pleaseWait', if: [['dadar.shows', 'is', null]], reply: 'threeOfFive' },
-          { say: 'lastBefore', if: [['dadar.missed', '>=', 1]] },
+          { say: 'lastBefore', if: [['dadar.missed', '>=', 1]], why: 'lastNews' },
         ],
       },
     },
@@ -120,9 +129,19 @@ export const boards: Lesson = {
         ],
         may: [],
         hint: 'between',
+        notes: [
+          { if: [['oldestMs', '>=', 10_001]], say: 'tooOld' },
+          { if: [['borivali.answered', '>=', 33]], say: 'thenWaits' },
+        ],
         space: [{ say: 'aBoard', path: 'strategy', values: ['wait', 'guess', 'say-how-old'] }],
       },
     },
-    { say: 'afterwards' },
+    {
+      say: 'afterwards',
+      again: true,
+      starts: ms(11_000),
+      run: { settings: strategy('say-how-old') },
+      holds: [['borivali.shows', '>=', 0]],
+    },
   ],
 };

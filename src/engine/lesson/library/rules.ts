@@ -34,7 +34,7 @@ export const refuse: Lesson = {
         ask: 'whoIsPaid',
         options: [
           { say: 'nobody', if: [unanswered('asha'), unanswered('ravi')], reply: 'aSide' },
-          { say: 'ashaOnly', if: [paid('asha'), unanswered('ravi')] },
+          { say: 'ashaOnly', if: [paid('asha'), unanswered('ravi')], why: 'aSide' },
           { say: 'both', if: [paid('asha'), paid('ravi')], reply: 'twoYeses' },
         ],
       },
@@ -85,7 +85,7 @@ export const always: Lesson = {
         options: [
           { say: 'minus200', if: shows(-200), reply: 'noList' },
           { say: 'rs100', if: shows(100), reply: 'noFirst' },
-          { say: 'rs200', if: shows(200) },
+          { say: 'rs200', if: shows(200), why: 'newest' },
           { say: 'error', if: [['agree', 'is', false]], reply: 'silently' },
         ],
       },
@@ -114,6 +114,7 @@ export const always: Lesson = {
         goal: [['lostToClock', '>=', 1]],
         may: ['cut', 'heal', 'skew', 'asha', 'ravi'],
         hint: 'clockAhead',
+        notes: [{ if: [['lostToClock', '>=', 1]], say: 'lookedNewer' }],
         offers: [{ kind: 'skew', host: 'nariman-point', offset: ms(120_000) }],
       },
     },
@@ -147,7 +148,7 @@ export const pending: Lesson = {
         ask: 'whatDoesRaviSee',
         options: [
           { say: 'rs600', if: [['ravi.sees', 'is', 600]], reply: 'notFailed' },
-          { say: 'rs400', if: [['ravi.sees', 'is', 400]], reply: 'notPaid' },
+          { say: 'rs400', if: [['ravi.sees', 'is', 400]], reply: 'notPaid', why: 'notFailed' },
           { say: 'nothing', if: [['ravi.sees', 'is', null]], reply: 'threeDecide' },
         ],
       },
@@ -162,6 +163,11 @@ export const pending: Lesson = {
         ],
         may: ['asha', 'ravi', 'cut', 'heal'],
         hint: 'again',
+        notes: [
+          { if: [PENDING, ['asha.taken', 'is', 0]], say: 'tooEarly' },
+          { if: [PENDING, ['asha.taken', 'is', 200], ['asha.told', 'is', 0]], say: 'justRight' },
+          { if: [paid('asha'), ['asha.taken', 'is', 'asha.told']], say: 'tooLate' },
+        ],
         offers: [cut(ISLAND)],
       },
     },
@@ -186,7 +192,7 @@ export const story: Lesson = {
         ask: 'whoCanPay',
         options: [
           { say: 'nobody', if: [['deciding', 'is', 0]], reply: 'threeGoOn' },
-          { say: 'north', if: [['deciding', 'is', 3]] },
+          { say: 'north', if: [['deciding', 'is', 3]], why: 'threeGoOn' },
           { say: 'everybody', if: [['deciding', 'is', 5]], reply: 'twoCannot' },
         ],
       },
@@ -200,7 +206,7 @@ export const story: Lesson = {
         ask: 'isPaid',
         options: [
           { say: 'yes', if: [paid('asha')], reply: 'notGuessed' },
-          { say: 'no', if: [unanswered('asha')] },
+          { say: 'no', if: [unanswered('asha')], why: 'notGuessed' },
         ],
       },
     },
@@ -215,7 +221,7 @@ export const story: Lesson = {
         options: [
           { say: 'minus200', if: shows(-200), reply: 'receipt' },
           { say: 'rs100', if: shows(100), reply: 'receipt' },
-          { say: 'rs200', if: shows(200) },
+          { say: 'rs200', if: shows(200), why: 'receipt' },
         ],
       },
     },

@@ -44,7 +44,7 @@ export const down: Lesson = {
         ask: 'herPhone',
         options: [
           { say: 'failed', if: [['asha.says', 'is', 'failed']], reply: 'believes' },
-          { say: 'pending', if: [['asha.says', 'is', 'unknown']] },
+          { say: 'pending', if: [['asha.says', 'is', 'unknown']], why: 'believes' },
           { say: 'paid', if: [paid('asha')], reply: 'noYes' },
         ],
       },
@@ -111,7 +111,7 @@ const twoCities: Scenario = {
   timeline: [],
 };
 
-const NONE = ['faultless', 'is', 0] as const;
+const SOME = ['faultless', '>=', 1] as const;
 
 export const beat: Lesson = {
   version: 1,
@@ -138,20 +138,13 @@ export const beat: Lesson = {
       bet: {
         ask: 'canYou',
         options: [
-          { say: 'ifItWaits', if: [['faultless.waiting', '>=', 1]], reply: 'asLongAs' },
-          {
-            say: 'ifIGuess',
-            if: [
-              ['faultless', '>=', 1],
-              ['faultless.waiting', 'is', 0],
-            ],
-            reply: 'bothWorlds',
-          },
-          { say: 'no', if: [NONE] },
+          { say: 'ifItWaits', if: [SOME, ['largestSide', '>=', 2]], reply: 'asLongAs' },
+          { say: 'ifIGuess', if: [SOME, ['largestSide', '<=', 1]], reply: 'bothWorlds' },
+          { say: 'no', if: [['faultless', 'is', 0]], why: 'bothWorlds' },
         ],
       },
     },
-    { say: 'choose', exercise: { goal: [['faultless', '>=', 1]], may: [], answers: true } },
+    { say: 'choose', exercise: { goal: [SOME], may: [], answers: true } },
     { say: 'afterwards' },
   ],
 };

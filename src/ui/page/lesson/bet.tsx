@@ -49,7 +49,7 @@ export function Result({ tongue, progress, lesson, step }: StepProps) {
     else if (byHand.length > 0) actions.openPanel('operations', byHand);
     else actions.openPanel('feed');
   };
-  const reply = own !== right && textOf(tongue, lesson, own?.reply);
+  const reply = textOf(tongue, lesson, (own === right ? undefined : own?.reply) ?? right.why);
   return (
     <div className="lesson-result">
       {own && (

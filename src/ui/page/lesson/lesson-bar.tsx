@@ -57,6 +57,8 @@ export function LessonBar() {
   const { words, says } = tongue;
   const parts = [...new Set(scenes.map(({ part }) => part))];
   const part = scenes[progress.step]?.part;
+  const tasks = lesson?.steps.filter(({ exercise }) => exercise) ?? [];
+  const task = tasks.indexOf(stepOf(progress)!) + 1;
   const { label, skips } = onward(tongue, player, progress, scenario);
   return (
     <footer className="bar lesson-bar" aria-label={words.bar.label} data-free={isFree}>
@@ -69,7 +71,8 @@ export function LessonBar() {
           <button type="button" className="lesson-where" onClick={() => actions.openPanel('parts')}>
             <b>{titleOf(tongue, lesson)}</b>{' '}
             <span>
-              {says.lesson.parts[part]} ·{' '}
+              {says.lesson.parts[part]}
+              {task > 0 && tasks.length > 1 && ` ${task}`} ·{' '}
               {says.lesson.where({ n: parts.indexOf(part) + 1, of: parts.length })}
             </span>
           </button>

@@ -2,7 +2,7 @@
 import { createElement, useEffect } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { Scenario } from '../../../engine/index.ts';
-import { readingsIn } from '../../../store/lesson/form.ts';
+import { allMet, readingsIn } from '../../../store/lesson/form.ts';
 import { stepOf } from '../../../store/lesson/progress.ts';
 import type { Progress, Unplayable } from '../../../store/lesson/progress.ts';
 import { loadProblems } from '../../../words/load-problems.ts';
@@ -13,7 +13,7 @@ import { LanguageChips } from '../../base/language-chips.tsx';
 import { useLate } from '../../base/late.ts';
 import { useLessonTongue, usePlayer, useProgress } from '../../panels/learn/kit.ts';
 import type { Spoken } from '../../panels/learn/kit.ts';
-import { readingText, stepText } from '../../told/lesson-text.ts';
+import { readingText, stepText, textOf } from '../../told/lesson-text.ts';
 import { LanguageMenu } from '../top/top.tsx';
 import { Options, Result } from './bet.tsx';
 import { Desk } from './desk.tsx';
@@ -94,7 +94,11 @@ function Step(props: StepProps) {
   const scenario = useApp((state) => state.scenario);
   const marked = progress.marks[progress.step];
   const below = belowOf(props);
-  const caption = stepText(tongue, { lesson, step, scenario }, marked?.readings ?? null);
+  const { live } = progress;
+  const note = step.exercise?.notes?.find((one) => live && allMet(one.if, live.readings));
+  const caption =
+    textOf(tongue, lesson, note?.say) ??
+    stepText(tongue, { lesson, step, scenario }, marked?.readings ?? null);
   const isSaid = progress.scenes[progress.step]?.part === 'say';
   const isUntrue = progress.phase === 'over' && marked?.holds === false;
   return (
@@ -103,6 +107,7 @@ function Step(props: StepProps) {
       data-below={below}
       data-large={step.large}
       data-said={isSaid}
+      data-crowd={scenario.clients.some(({ workload }) => workload)}
       data-rule={step.exercise?.may?.includes('rule') ?? true}
       data-phones={phonesOf(props, scenario)}
     >

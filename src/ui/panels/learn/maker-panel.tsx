@@ -50,7 +50,8 @@ function Form({ tongue, material }: Spoken & { readonly material: Material }) {
   const { app } = useShell();
   const { open } = usePlayer();
   const { language } = tongue;
-  const draft = useStore(draftOf(app));
+  const kept = draftOf(app, material.run);
+  const draft = useStore(kept);
   const [last, setLast] = useState<{ of: LessonDraft; made: Made | null } | null>(null);
   useEffect(() => {
     let isWanted = true;
@@ -61,7 +62,7 @@ function Form({ tongue, material }: Spoken & { readonly material: Material }) {
       isWanted = false;
     };
   }, [open, material, draft, language]);
-  const change = draftOf(app).setState;
+  const change = kept.setState;
   const making = { tongue, material, draft, change, made: last?.made ?? null };
   return (
     <>

@@ -48,7 +48,7 @@ export const hiLatn: OpeningMessages = {
     yes: 'Haan',
     no: 'Nahi',
     right: (p) => `Aapne sahi kaha: ${p.right}.`,
-    wrong: (p) => `Aapne kaha: ${p.said}. Run mein hua: ${p.right}.`,
+    wrong: (p) => `Aapne kaha: ${p.said}. Nateeja: ${p.right}.`,
   },
   buttons: {
     next: 'Aage',

@@ -47,7 +47,7 @@ export const hi: OpeningMessages = {
     yes: 'हाँ',
     no: 'नहीं',
     right: (p) => `आपने सही कहा: ${p.right}।`,
-    wrong: (p) => `आपने कहा: ${p.said}। रन में हुआ: ${p.right}।`,
+    wrong: (p) => `आपने कहा: ${p.said}। नतीजा: ${p.right}।`,
   },
   buttons: {
     next: 'आगे',
