@@ -372,6 +372,27 @@ it('a teacher makes a lesson of her run, and a pupil opens it in another languag
   expect(said()).toMatch(/नतीजा: फ़ेल.*Two of five cannot decide/);
 });
 
+it('a lesson’s acts can be added and removed in its form', async () => {
+  const { house, app, settle } = await openClass();
+  act(() => app.actions.openPanel('maker'));
+  const add = within(await screen.findByRole('group', { name: 'Add an act' }, SOON));
+  for (const name of [
+    'Cut off: South Mumbai',
+    'Asha: pay ₹400',
+    'Ravi: check',
+    'Remove the last act',
+  ]) {
+    fireEvent.click(add.getByRole('button', { name }));
+    await settle();
+  }
+  expect(add.getByRole('button', { name: 'Cut off: South Mumbai' })).toBeDisabled();
+  expect(house.state().run.interventions.map(({ kind }) => kind)).toEqual(['cut', 'invoke']);
+  const hers = within(screen.getByRole('region', { name: '2. Asha: pay ₹400' }));
+  fireEvent.click(hers.getByLabelText('Ask before this'));
+  await settle();
+  expect(hers.getByText('Failed: right in this run')).toBeVisible();
+});
+
 it('a clicker leads through a talk, from lesson to lesson, to the card', async () => {
   const { house, now, settle } = await openClass();
   act(() => house.theatre.app.actions.openPanel('hall'));

@@ -68,7 +68,7 @@ const OF_RUN = [
   'write.p50Ms',
 ];
 /** A phone's deadline has passed by then. */
-const SHORTEST_END: Micros = 1_200_000;
+export const SHORTEST_END: Micros = 1_200_000;
 /** Time in which nobody acted is played for so long, and the rest of it skipped. */
 const LONGEST_WAIT: Micros = 4_000_000;
 
@@ -231,9 +231,9 @@ export async function makeLesson(
       (one) => one[bet.reading] ?? null,
     );
     const offered = (options[from + 1] = optionsOf(bet.reading, values));
-    const all = offered.map(({ id, condition }) => ({
+    const all = offered.map(({ id, condition, isRight }) => ({
       if: [condition],
-      ...said('reply', bet.replies[id]),
+      ...said(isRight ? 'why' : 'reply', bet.replies[id]),
     }));
     steps.push({ ...step, bet: { ...said('ask', bet.ask), options: all } });
   }

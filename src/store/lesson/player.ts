@@ -92,7 +92,7 @@ export class Player {
   /** The run stays, and is the reader's own. */
   leave(): void {
     const { madeOf, app } = this;
-    app.store.setState({ lesson: null, stopAt: null, notice: null });
+    app.store.setState({ lesson: null, stopAt: null, notice: null, cameFrom: null });
     if (!madeOf) return;
     app.actions.showRun(madeOf.run, madeOf.playhead);
     app.actions.openPanel('maker');
@@ -177,10 +177,12 @@ export class Player {
     const stop = this.beside(direction);
     if (stop) {
       const step = stop.lesson.steps[stop.step]!;
-      // The last word is said over what the reader has made.
-      const isAfterTask = direction > 0 && stop.lesson === this.now.lesson && this.now.solution;
+      // The last word is said over what the reader has made, or over the bet where a talk leaves the task out.
+      const { lesson, solution, step: here } = this.now;
+      const isAfter =
+        direction > 0 && stop.lesson === lesson && (solution !== null || stop.step > here + 1);
       this.take(stop.lesson, this.now.talk);
-      this.go(stop.step, !!isAfterTask && isRemark(step) && !step.holds);
+      this.go(stop.step, isAfter && isRemark(step) && !step.holds);
     } else if (direction < 0) this.again();
     else if (typeof this.place?.of === 'string') this.app.actions.openPanel('card');
     else this.leave();
@@ -210,7 +212,7 @@ export class Player {
     this.endWalk = close;
   }
 
-  /** `keep`: the run on screen is somebody's try at an exercise. */
+  /** `keep`: the run on screen stays: it is somebody's try at an exercise, or what a remark is about. */
   private go(index: number, keep = false): void {
     const { store, actions } = this.app;
     const { lesson, scenes, talk, visit } = this.now;
@@ -225,7 +227,7 @@ export class Player {
     store.setState({ ...fresh, lesson: this.place, stopAt: keep ? playhead : scene.from });
     const isThere = isSameRun(run, scene.run) && playhead === scene.from;
     if (!keep && !isThere) actions.showRun(scene.run, scene.from);
-    if (scene.shown) actions.lookAt(scene.shown);
+    if (scene.shown && (!keep || step.exercise)) actions.lookAt(scene.shown);
     this.isActing = false;
     if (keep) this.finish(false);
     else if (!step.gate && !step.bet) this.play();

@@ -16,7 +16,7 @@ import type { Language } from '../../store/state/state.ts';
 import type { Messages } from '../../words/en.ts';
 import { count, duration, list } from '../../words/format.ts';
 import type { LearnMessages } from '../../words/load-learn.ts';
-import { cutName, personName, placeName } from '../../words/names.ts';
+import { cutName, fibreName, personName, placeName } from '../../words/names.ts';
 
 export interface LessonTongue {
   readonly words: Messages;
@@ -112,7 +112,8 @@ export function deedText(
   if (deed.kind === 'cut') {
     const fibres = deed.fibres.toSorted().join();
     const named = scenario.cuts.find((cut) => cut.fibres.toSorted().join() === fibres);
-    return named ? deeds.cutOff({ name: cutName(words, named.id) }) : deeds.cut;
+    if (named) return deeds.cutOff({ name: cutName(words, named.id) });
+    return deed.fibres.length === 1 ? deeds.cutOne({ name: fibreName(words, fibres) }) : deeds.cut;
   }
   if (deed.kind === 'heal') return words.buttons.repairCables;
   if (deed.kind === 'block') return deeds.block;

@@ -67,7 +67,7 @@ export const en = {
     keptApart:
       'Each city’s count is kept, and all are added. Signs differ only by new likes that are still on their way.',
     seats:
-      'Now the counter sells 90 seats. Cut apart, each city thinks it has all 90. Keep all three selling, but no seat twice.',
+      'Three cities sell 90 seats. Cut apart, each thinks it has all 90. Keep all three selling, but no seat twice.',
     how: 'The seats are',
     counter: 'One stock for all',
     shares: 'Shared out before',
@@ -139,7 +139,7 @@ export const en = {
     more: 'More than 50 ms',
     thereAndBack: 'Asking takes a journey there and back, cut or not.',
     twoJourneys: 'It is two: first to the leader, from there to the others, and all the way back.',
-    price: 'No cut today. Being right still costs {dearerMs} a payment.',
+    price: 'No cut today. Being right still costs {dearerMs} more a payment.',
     otherPrice:
       'Answering at once had its price too. Answers that contradicted others, with no cable cut: {before.contradictions}.',
     quicker: 'Your turn: get Asha a right payment in 50 ms or less.',
@@ -247,7 +247,7 @@ export const en = {
     no: 'No',
     notGuessed: 'Her copy cannot ask a majority. It refuses rather than guess.',
     otherRule: 'Same cut, same taps, under “Always an answer”. Both are told: Paid.',
-    repaired: '₹700 was paid from ₹500. Now the cables are repaired.',
+    repaired: 'Under “Always an answer”, ₹700 was paid from ₹500. Now the cables are repaired.',
     whatIsLeft: 'What will be left?',
     minus200: 'Minus ₹200',
     rs100: '₹100',

@@ -73,7 +73,7 @@ export const hiLatn: LessonMessages = {
     keptApart:
       'Har sheher ki ginti alag rakhkar jodi jaati hai. Boards mein antar sirf raaste ke naye likes ka hai.',
     seats:
-      'Ab counter 90 seats bech raha hai. Cut mein har sheher ko lagta hai, saari uski hain. Teenon bechein, par koi seat do baar nahi.',
+      'Teen sheher 90 seats bech rahe hain. Cut mein har ek ko lagta hai, saari uski hain. Teenon bechein, par koi seat do baar nahi.',
     how: 'Seats',
     counter: 'Sabka ek stock',
     shares: 'Pehle se baanti hui',
@@ -152,7 +152,7 @@ export const hiLatn: LessonMessages = {
     thereAndBack: 'Poochne mein aana-jaana toh lagta hi hai, cut ho ya na ho.',
     twoJourneys:
       'Chakkar do hain: pehle leader tak, wahan se baaki copies tak, phir poora raasta wapas.',
-    price: 'Aaj koi cut nahi. Phir bhi sahi hone ki keemat: har payment par {dearerMs}.',
+    price: 'Aaj koi cut nahi. Phir bhi sahi hone ki keemat: har payment par {dearerMs} zyada.',
     otherPrice:
       'Turant jawab ki bhi keemat thi. Bina kisi cut ke, conflict wale jawab: {before.contradictions}.',
     quicker: 'Aapki baari: Asha ka sahi payment 50 ms ke andar karwaiye.',
@@ -265,7 +265,7 @@ export const hiLatn: LessonMessages = {
     no: 'Nahi',
     notGuessed: 'Asha ki copy majority se pooch nahi sakti, aur andaaze se haan nahi kahegi.',
     otherRule: 'Wahi cut, wahi taps, ab “Jawab zaroor” ke saath. Dono ko dikha: Paid.',
-    repaired: '₹500 mein se ₹700 kharch hue. Ab cables repair hongi.',
+    repaired: '“Jawab zaroor” mein ₹500 mein se ₹700 kharch hue. Ab cables repair hongi.',
     whatIsLeft: 'Kya bachega?',
     minus200: 'Minus ₹200',
     rs100: '₹100',

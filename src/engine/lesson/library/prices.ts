@@ -11,7 +11,7 @@ export const sunny: Lesson = {
   run: inMumbai('ap', { path: 'crowd.size', value: 12 }),
   starts: STARTS,
   steps: [
-    { say: 'noCut', plays: ms(6000) },
+    { say: 'noCut', shown: { service: 'main', key: 'family-1' }, plays: ms(6000) },
     { say: 'atOnce', holds: [['write.p50Ms', '<=', 9]] },
     {
       say: 'asksFirst',
@@ -40,6 +40,7 @@ export const sunny: Lesson = {
       say: 'quicker',
       again: true,
       run: { settings: [] },
+      shown: { service: 'main', key: 'wallet' },
       exercise: {
         goal: [paid('asha'), ['asha.waitedMs', '<=', 50]],
         may: ['asha', 'move'],

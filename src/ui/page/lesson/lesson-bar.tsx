@@ -66,7 +66,7 @@ export function LessonBar() {
         <>
           <button type="button" className="tool lesson-back" onClick={() => player.back()}>
             <ToolIcon kind="onward" />
-            <span>{words.buttons.back}</span>
+            <span>{says.lesson.back}</span>
           </button>
           <button type="button" className="lesson-where" onClick={() => actions.openPanel('parts')}>
             <b>{titleOf(tongue, lesson)}</b>{' '}

@@ -55,9 +55,9 @@ export function HallPanel() {
           </button>
         ))}
       </div>
+      {printed && <Handout {...{ tongue, talk, stops, asked: printed }} />}
       <p className="second">{says.before}</p>
       {talk > 0 && !isOnWall && <Sheet tongue={tongue} talk={talk} />}
-      {printed && <Handout {...{ tongue, talk, stops, asked: printed }} />}
     </Panel>
   );
 }

@@ -56,7 +56,7 @@ export function Handout(
     void Promise.allSettled(codes.map((code) => code.decode())).then(() => print());
   }, [ready]);
   const first = bets[0] ?? stops.at(-1)!;
-  return createPortal(
+  const paper = createPortal(
     <div className="handout">
       <section>
         <h1>{talk > 0 ? says.title : titleOf(tongue, first.lesson)}</h1>
@@ -89,6 +89,12 @@ export function Handout(
       )}
     </div>,
     document.body,
+  );
+  return (
+    <>
+      <output>{ready?.asked !== asked && asked.forTeacher && says.working}</output>
+      {paper}
+    </>
   );
 }
 
@@ -129,7 +135,9 @@ function Bets({ tongue, bets }: Spoken & { readonly bets: readonly Stop[] }) {
               </th>
               <td>
                 {bet!.options.map((option, position) => (
-                  <p key={position}>{optionText(tongue, lesson, option)}</p>
+                  <p key={position}>
+                    <b>{position + 1}</b> {optionText(tongue, lesson, option)}
+                  </p>
                 ))}
               </td>
               <td aria-label={says.run} />

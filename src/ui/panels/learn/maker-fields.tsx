@@ -117,7 +117,8 @@ function Wanted({
 }: Making & { goal: DraftGoal; put: (goal: DraftGoal) => void }) {
   const { maker: says } = tongue.says;
   const { reading } = goal;
-  const now = made?.now[reading] ?? null;
+  const now = made?.now[reading];
+  if (now === undefined) return <p className="second">{tongue.says.bet.marking}</p>;
   const to = goal.to === undefined ? now : goal.to;
   const told = (value: ReadingValue): string => valueText(tongue, reading, value);
   const choices = choicesOf(reading);

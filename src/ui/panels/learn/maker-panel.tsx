@@ -16,6 +16,7 @@ import { deedText, titleOf, wantedText } from '../../told/lesson-text.ts';
 import { useLessonTongue, usePlayer } from './kit.ts';
 import type { Spoken } from './kit.ts';
 import { LessonLink } from './lesson-link.tsx';
+import { MakerActs } from './maker-acts.tsx';
 import { MakerTask, ReadingField, TextField } from './maker-fields.tsx';
 import type { Making } from './maker-fields.tsx';
 import './learn.css';
@@ -25,7 +26,7 @@ export function MakerPanel() {
   const { store } = useShell().app;
   const { holdFor } = useActions();
   // The lesson is of the run as it stands now.
-  const [material] = useState<Material>(() => store.getState());
+  const [material, setMaterial] = useState<Material>(() => store.getState());
   const isLesson = useApp((state) => state.lesson !== null);
   useEffect(() => {
     holdFor(true);
@@ -36,11 +37,9 @@ export function MakerPanel() {
   const isEmpty = material.run.interventions.length === 0;
   return (
     <Panel title={says.title}>
-      {isLesson || isEmpty ? (
-        <p>{isLesson ? says.inLesson : says.empty}</p>
-      ) : (
-        <Form tongue={tongue} material={material} />
-      )}
+      {(isLesson || isEmpty) && <p>{isLesson ? says.inLesson : says.empty}</p>}
+      {!isLesson && <MakerActs tongue={tongue} material={material} onChange={setMaterial} />}
+      {!isLesson && !isEmpty && <Form tongue={tongue} material={material} />}
     </Panel>
   );
 }
@@ -126,19 +125,21 @@ function Act(props: Making & { readonly hand: Hand; readonly number: number }) {
           <p className="second">{says.options}</p>
           {made?.options[at]?.map(({ condition, id, isRight }) => {
             const option = wantedText(tongue, condition);
-            return isRight ? (
-              <p key={id}>
-                <b>{says.isRight({ option })}</b>
-              </p>
-            ) : (
-              <TextField
-                key={id}
-                label={says.reply({ option })}
-                value={bet.replies[id] ?? ''}
-                onChange={(reply) =>
-                  write({ bet: { ...bet, replies: { ...bet.replies, [id]: reply } } })
-                }
-              />
+            return (
+              <div key={id}>
+                {isRight && (
+                  <p>
+                    <b>{says.isRight({ option })}</b>
+                  </p>
+                )}
+                <TextField
+                  label={isRight ? says.why : says.reply({ option })}
+                  value={bet.replies[id] ?? ''}
+                  onChange={(reply) =>
+                    write({ bet: { ...bet, replies: { ...bet.replies, [id]: reply } } })
+                  }
+                />
+              </div>
             );
           })}
         </div>
