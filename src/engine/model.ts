@@ -54,7 +54,7 @@ export function wishOf(id: OperationId): OperationId {
 
 /** `list` with one more item, as long as it has to be: `[...list, item]` takes room for many more. */
 export function appended<T>(list: readonly T[], item: T): readonly T[] {
-  return list.toSpliced(list.length, 0, item);
+  return list.length === 0 ? [item] : list.toSpliced(list.length, 0, item);
 }
 
 /** Plain data that is never changed once it is there. */
@@ -329,6 +329,8 @@ export interface Protocol<T extends ProtocolTypes> extends Answering {
   changed?(state: T['State']): readonly Key[];
   /** Everything this replica holds for itself (Raft: applied state; Dynamo: store). */
   versions(state: T['State']): readonly HeldVersion[];
+  /** The one of them that is of this key, where it is quicker to find than to list all. */
+  versionOf?(state: T['State'], key: Key): HeldVersion | undefined;
   /** Hints kept here for others, with their intended owner. Raft: none. */
   hintsFor(
     state: T['State'],
@@ -357,4 +359,6 @@ export interface StateMachine<S extends object = object> {
   snapshot(state: S): unknown;
   restore(snapshot: unknown): S;
   versions(state: S): readonly HeldVersion[];
+  /** As that of a protocol. */
+  versionOf?(state: S, key: Key): HeldVersion | undefined;
 }

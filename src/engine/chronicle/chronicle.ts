@@ -10,7 +10,6 @@ import type { Flight, Observer, Slot, TouchDeed } from '../kernel/ports.ts';
 import type { Micros, OperationId } from '../model.ts';
 import { tellingOf } from './happenings.ts';
 import type { ChronicleLine, Happening, Telling } from './happenings.ts';
-import type { FoundViolation, LostWrite } from '../measure/measures.ts';
 import type { Measurer } from '../measure/measurer.ts';
 import type { World } from '../measure/world.ts';
 
@@ -60,8 +59,9 @@ export class Chronicle implements Observer {
   private begun = 0;
   /** Names what is written by this chronicle alone, since it was last cloned. */
   private pen = {};
-  private violations: readonly FoundViolation[] = NOTHING;
-  private lostWrites: readonly LostWrite[] = NOTHING;
+  /** How many of each have been told. */
+  private violations = 0;
+  private lostWrites = 0;
   private reunitedAt: Micros | null = null;
   /** Told as what a hand did. */
   private dropped = -1;
@@ -152,19 +152,14 @@ export class Chronicle implements Observer {
     const measurer = this.attached?.measurer;
     if (!measurer) return;
     const { foundViolations, foundLostWrites, reunitedAt } = measurer;
-    if (foundViolations !== this.violations) {
-      for (const violation of foundViolations.slice(this.violations.length)) {
-        const client = this.attached?.history.operation(violation.blame)?.client ?? -1;
-        const slot = this.world.clientSlots[client] ?? NOWHERE;
-        this.add(now, slot, { kind: 'contradiction', violation });
-      }
-      this.violations = foundViolations;
+    while (this.violations < foundViolations.length) {
+      const violation = foundViolations.at(this.violations++)!;
+      const client = this.attached?.history.operation(violation.blame)?.client ?? -1;
+      const slot = this.world.clientSlots[client] ?? NOWHERE;
+      this.add(now, slot, { kind: 'contradiction', violation });
     }
-    if (foundLostWrites !== this.lostWrites) {
-      for (const write of foundLostWrites.slice(this.lostWrites.length)) {
-        this.add(now, NOWHERE, { kind: 'write-lost', write });
-      }
-      this.lostWrites = foundLostWrites;
+    while (this.lostWrites < foundLostWrites.length) {
+      this.add(now, NOWHERE, { kind: 'write-lost', write: foundLostWrites.at(this.lostWrites++)! });
     }
     if (reunitedAt !== this.reunitedAt) {
       if (reunitedAt !== null) this.add(now, NOWHERE, { kind: 'reunited' });

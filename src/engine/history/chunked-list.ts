@@ -6,6 +6,9 @@
 const CHUNK_BITS = 8;
 const CHUNK = 1 << CHUNK_BITS;
 
+/** For who only reads it. */
+export type Growing<T> = Pick<ChunkedList<T>, 'length' | 'at' | 'items'>;
+
 export class ChunkedList<T> {
   length = 0;
   /** What is read and written most: the items from `tailFrom` on, fewer than a chunk. */
@@ -16,9 +19,11 @@ export class ChunkedList<T> {
   private readonly full: T[][] = [];
   /** Whether one of them belongs to this list alone and may be written in place. */
   private readonly owns: boolean[] = [];
+  private whole: readonly T[] | null = null;
 
   push(item: T): void {
     this.writableTail().push(item);
+    this.whole = null;
     this.length++;
     if (this.tail.length < CHUNK) return;
     this.full.push(this.tail);
@@ -35,6 +40,7 @@ export class ChunkedList<T> {
   /** Replaces an existing item. */
   set(index: number, item: T): void {
     if (index < 0 || index >= this.length) throw new RangeError(`no item ${index}`);
+    this.whole = null;
     if (index >= this.tailFrom) {
       this.writableTail()[index - this.tailFrom] = item;
       return;
@@ -47,6 +53,11 @@ export class ChunkedList<T> {
     this.full[chunk]![index & (CHUNK - 1)] = item;
   }
 
+  /** All items: the same array until the list changes, and that array never changes. */
+  get items(): readonly T[] {
+    return (this.whole ??= this.toArray());
+  }
+
   toArray(): T[] {
     // Many times faster than flat(): a long run is read whole again and again.
     return ([] as T[]).concat(...this.full, this.tail);
@@ -55,6 +66,7 @@ export class ChunkedList<T> {
   clone(): ChunkedList<T> {
     const copy = new ChunkedList<T>();
     copy.length = this.length;
+    copy.whole = this.whole;
     copy.tail = this.tail;
     copy.tailFrom = this.tailFrom;
     copy.ownsTail = false;

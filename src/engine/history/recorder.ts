@@ -26,12 +26,10 @@ export class History {
   private handed: readonly ClientId[] = [];
   private eventCount = 0;
   private readonly listeners: HistoryListener[] = [];
-  private asArray: readonly OperationRecord[] | null = null;
 
   /** Every operation in the order of invocation. The array is a snapshot and never changes. */
   get records(): readonly OperationRecord[] {
-    this.asArray ??= this.operations.toArray();
-    return this.asArray;
+    return this.operations.items;
   }
 
   /** Those made by hand, in the order of invocation. */
@@ -91,7 +89,6 @@ export class History {
     }
     const record = draft(invocation, this.eventCount++);
     this.operations.push(record);
-    this.asArray = null;
     this.tell(invokeEvent, record);
   }
 
@@ -111,7 +108,6 @@ export class History {
     record.seen = reply.seen;
     record.data = reply.data;
     this.operations.set(position, record);
-    this.asArray = null;
     this.tell(completionEvent, record);
   }
 
@@ -128,7 +124,6 @@ export class History {
     copy.byHand = this.byHand;
     copy.handed = this.handed;
     copy.eventCount = this.eventCount;
-    copy.asArray = this.asArray;
     return copy;
   }
 }

@@ -13,6 +13,7 @@ import { NO_HISTORY, dominates, join } from '../causality/version-vector.ts';
 import type { VersionVector } from '../causality/version-vector.ts';
 import type { Flight, ReplicaView, Slot } from '../kernel/ports.ts';
 import type { Key, MessageClass, Micros } from '../model.ts';
+import { versionsOn } from './world.ts';
 import type { Watched, World } from './world.ts';
 
 type Stamp = readonly [number, number];
@@ -126,11 +127,15 @@ export class Convergence {
     if (TELLING.has(messageClass)) this.stirredAt = death!.at;
   }
 
-  /** After a step of a replica. */
-  stepped(now: Micros, slot: Slot, replicas: readonly ReplicaView[]): void {
-    const before = this.owing?.get(slot);
-    if (!this.owing || before === undefined) return;
-    const lacks = this.lacking(replicas[slot]!);
+  /** After a step of a replica; `anew`: its first since it was booted. */
+  stepped(now: Micros, replica: ReplicaView, anew: boolean): void {
+    if (!this.owing?.size) return;
+    const { slot, protocol, state } = replica;
+    const before = this.owing.get(slot);
+    if (before === undefined) return;
+    if (!anew && protocol.agreesBy === 'versions' && protocol.changed?.(state!).length === 0)
+      return;
+    const lacks = this.lacking(replica);
     if (lacks < before) this.stirredAt = now;
     if (lacks > 0) {
       this.owing.set(slot, lacks);
@@ -160,7 +165,8 @@ export class Convergence {
   }
 
   /** How many keys or entries a replica has yet to hear of. */
-  private lacking({ state, protocol, service, outdated }: ReplicaView): number {
+  private lacking(replica: ReplicaView): number {
+    const { state, protocol, service, outdated } = replica;
     const { index, stamps, merged } = this.debts[service]!;
     if (!state || outdated) return Infinity;
     if (protocol.agreesBy === 'log') {
@@ -168,16 +174,15 @@ export class Convergence {
       const { lastApplied } = protocol.facts(state);
       return Math.max(0, index - lastApplied) + protocol.hintsFor(state).length;
     }
-    const held = new Map(protocol.versions(state).map((version) => [version.key, version]));
+    const held = versionsOn(replica);
     let lacks = 0;
     for (const [key, stamp] of stamps) {
-      if (!protocol.responsible(state, key)) continue;
-      const own = held.get(key);
-      if (!own || older(own.stamp, stamp)) lacks++;
+      const own = held(key);
+      if ((!own || older(own.stamp, stamp)) && protocol.responsible(state, key)) lacks++;
     }
     for (const [key, changes] of merged) {
       if (!protocol.responsible(state, key)) continue;
-      if (!dominates(held.get(key)?.merged ?? NO_HISTORY, changes)) lacks++;
+      if (!dominates(held(key)?.merged ?? NO_HISTORY, changes)) lacks++;
     }
     return lacks;
   }

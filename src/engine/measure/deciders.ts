@@ -12,6 +12,8 @@ export function decidersAmong(replicas: readonly ReplicaView[], key: Key): Decid
   for (const { state, protocol, outdated } of replicas) {
     if (!state || outdated) continue;
     const known = protocol.deciders(state, key);
+    // Who keeps a key never changes.
+    if (protocol.agreesBy === 'versions') return known;
     if (!newest || known.since > newest.since) newest = known;
   }
   return newest;

@@ -8,6 +8,7 @@ import { NO_HISTORY, dominates, join } from '../causality/version-vector.ts';
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
 import type { HeldVersion, Key, Value } from '../model.ts';
 import type { Divergence, HintsWaiting } from './measures.ts';
+import { versionsOn } from './world.ts';
 import type { Watched, World } from './world.ts';
 
 /** Keys that are listed one by one. */
@@ -21,7 +22,7 @@ export function divergence(world: World, { replicas }: Watched): Divergence {
   const behind = new Set<Slot>();
   const differing: Divergence['differing'][number][] = [];
   let count = 0;
-  const holdings = new Holdings();
+  const holdings: Holdings = [];
   for (const { name, slots, keys } of world.services) {
     const live = slots.map((slot) => replicas[slot]!).filter(({ state }) => state !== undefined);
     for (const key of keys) {
@@ -52,33 +53,22 @@ function agreeOn(live: readonly ReplicaView[], key: Key): boolean {
   return true;
 }
 
-/** All that replicas hold, by key: listed once for however many keys they differ on. */
-class Holdings {
-  private readonly bySlot = new Map<Slot, Map<Key, HeldVersion>>();
-
-  of({ slot, state, protocol }: ReplicaView, key: Key): HeldVersion | undefined {
-    let held = this.bySlot.get(slot);
-    if (!held) {
-      this.bySlot.set(slot, (held = new Map()));
-      for (const version of protocol.versions(state!)) held.set(version.key, version);
-    }
-    return held.get(key);
-  }
-}
+/** By slot, what replicas hold: listed once for however many keys they differ on. */
+type Holdings = ReturnType<typeof versionsOn>[];
 
 /** Whether its stamps are of the protocol in force: those of two protocols cannot be compared. */
 const stampsInForce = ({ outdated, protocol, state }: ReplicaView): boolean =>
   !outdated && (protocol.agreesBy === 'versions' || protocol.hintsFor(state!).length === 0);
 
 function behindOn(holders: readonly ReplicaView[], key: Key, holdings: Holdings): readonly Slot[] {
-  const held = holders.map((holder) => holdings.of(holder, key));
+  const held = holders.map((holder) => (holdings[holder.slot] ??= versionsOn(holder))(key));
   const comparable = held.filter((_, at) => stampsInForce(holders[at]!));
   let newest: HeldVersion | undefined;
   for (const version of comparable.length > 0 ? comparable : held) {
     if (version && (!newest || newer(version, newest))) newest = version;
   }
   if (newest?.merged) return lacking(holders, held);
-  return holders.flatMap(({ slot }, at) => (held[at]?.value.id === newest?.value.id ? [] : [slot]));
+  return holders.filter((_, at) => held[at]?.value.id !== newest?.value.id).map(({ slot }) => slot);
 }
 
 /** Of copies that merge: whose lack a change that another has taken in. */

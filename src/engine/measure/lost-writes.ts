@@ -5,10 +5,12 @@
  * service that runs it is looked at only once its mode has been switched.
  */
 import { ByOperation } from '../history/by-operation.ts';
+import { ChunkedList } from '../history/chunked-list.ts';
+import type { Growing } from '../history/chunked-list.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
-import type { Slot } from '../kernel/ports.ts';
-import { CALLERS, clientOf } from '../model.ts';
+import type { ReplicaView, Slot } from '../kernel/ports.ts';
+import { CALLERS, appended, clientOf } from '../model.ts';
 import type { AgreesBy, HeldVersion, Key, Micros, Request, VersionId } from '../model.ts';
 import { Ancestry } from './ancestry.ts';
 import type { Carriage } from './carriage.ts';
@@ -17,6 +19,7 @@ import { learnLog } from './log-ancestry.ts';
 import type { LostWrite } from './measures.ts';
 import { Memories } from './memories.ts';
 import { Stamps, byStamp } from './stamps.ts';
+import { versionsOn } from './world.ts';
 import type { Watched, World } from './world.ts';
 
 const NONE: readonly VersionId[] = [];
@@ -45,7 +48,7 @@ export class LostWrites {
    * changed: while the network is cut, hundreds wait for a hint.
    */
   private restless = new Set<VersionId>();
-  private found: readonly LostWrite[] = [];
+  private found = new ChunkedList<LostWrite>();
   private lost = new ByOperation<true>();
 
   constructor(world: World) {
@@ -58,7 +61,7 @@ export class LostWrites {
     );
   }
 
-  get list(): readonly LostWrite[] {
+  get list(): Growing<LostWrite> {
     return this.found;
   }
 
@@ -77,7 +80,7 @@ export class LostWrites {
     copy.stamps = this.stamps.clone();
     for (const [key, versions] of this.suspects) copy.suspects.set(key, new Set(versions));
     copy.restless = new Set(this.restless);
-    copy.found = this.found;
+    copy.found = this.found.clone();
     copy.lost = this.lost.clone();
     return copy;
   }
@@ -88,14 +91,14 @@ export class LostWrites {
     this.ancestry.begin(record.id, record.client, record.op.key);
   }
 
-  /** A coordinator is about to step a request; `held`: what it has of the key, or who keeps it for it. */
-  invoked(request: Request, held: readonly VersionId[]): void {
-    const { id, op } = request;
+  /** A coordinator is about to step a request; `there`: itself, or who keeps the key for it. */
+  invoked({ id, op }: Request, there: readonly ReplicaView[]): void {
     if (op.f === 'read') return;
     // Through a second coordinator a version that is held already descends from more.
     const isAgain = this.ancestry.isBorn(id);
     if (op.f === 'write' || isAgain) {
-      for (const version of held) this.ancestry.descends(id, version);
+      for (const view of there)
+        this.ancestry.descends(id, view.protocol.held(view.state!, op.key).id);
     }
     if (isAgain) this.wake(op.key);
   }
@@ -200,8 +203,8 @@ export class LostWrites {
       const elsewhere = this.isHeld(version, key, slots);
       known.set(key, version);
       if (this.ancestry.born(version)) {
-        newborn = [...newborn, version];
-        this.describeBirth(view.protocol.versions(view.state), version);
+        newborn = appended(newborn, version);
+        this.describeBirth(versionsOn(view)(key), version);
         // In a log each comes after the one before, whoever has seen that.
         const logged = view.protocol.agreesBy === 'log' && before !== undefined;
         if (logged) this.ancestry.descends(version, before);
@@ -222,16 +225,16 @@ export class LostWrites {
   hinted(slot: Slot, version: VersionId, { replicas }: Watched): boolean {
     const { state, protocol } = replicas[slot]!;
     if (!state || !this.ancestry.born(version)) return false;
-    const hints = protocol.hintsFor(state).map((hint) => hint.version);
-    this.describeBirth(hints, version);
+    const hint = protocol.hintsFor(state).findLast((each) => each.version.value.id === version);
+    this.describeBirth(hint?.version, version);
     return true;
   }
 
   /** What the conflict rule and the ancestry know of a version, from a holder of it. */
-  private describeBirth(held: readonly HeldVersion[], version: VersionId): void {
-    const born = held.find(({ value }) => value.id === version);
-    if (born) this.stamps.set(version, born.stamp);
-    if (born?.seen) this.ancestry.descends(version, born.seen.id);
+  private describeBirth(born: HeldVersion | undefined, version: VersionId): void {
+    if (born?.value.id !== version) return;
+    this.stamps.set(version, born.stamp);
+    if (born.seen) this.ancestry.descends(version, born.seen.id);
   }
 
   /** Decides about the restless suspects. Call after everything that may change a fate. */
@@ -255,7 +258,7 @@ export class LostWrites {
       if (this.isAsleep(write)) continue;
       if (replaced.length < holders.length && this.mayComeBack(write, watched, carriage)) continue;
       this.clear(version, write.op.key);
-      this.found = [...this.found, this.describe(write, now, replaced, holders, watched, causes)];
+      this.found.push(this.describe(write, now, replaced, holders, watched, causes));
       this.lost.set(version, true);
     }
   }

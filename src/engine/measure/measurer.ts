@@ -8,6 +8,8 @@ import { StalenessMeter } from '../checker/staleness.ts';
 import type { Staleness } from '../checker/staleness.ts';
 import type { SessionStatus, Verdict } from '../checker/verdict.ts';
 import { ByOperation } from '../history/by-operation.ts';
+import { ChunkedList } from '../history/chunked-list.ts';
+import type { Growing } from '../history/chunked-list.ts';
 import type { HistoryEvent, OperationRecord } from '../history/history.ts';
 import type { HostPair, PairFault } from '../kernel/pairs.ts';
 import type { Flight, Observer, ReplicaView, Slot } from '../kernel/ports.ts';
@@ -39,7 +41,7 @@ import type { Watched, World } from './world.ts';
 /** So long a read counts for freshness. */
 export const FRESHNESS_WINDOW: Micros = 10_000_000;
 const LATEST_SESSIONS = 20;
-const NONE_LOST: readonly LostWrite[] = [];
+const NONE_LOST = new ChunkedList<LostWrite>();
 /** Raft promises that nobody is told anything older, cut or no cut. */
 const BUG: ViolationCause = { kind: 'bug' };
 
@@ -60,7 +62,7 @@ export class Measurer implements Observer {
   private convergence: Convergence;
   private sampler = new Sampler();
   private marks = new Marks();
-  private violations: readonly FoundViolation[] = [];
+  private violations = new ChunkedList<FoundViolation>();
   private staleReads = new ByOperation<Staleness>();
   /** Completion and freshness of the ok reads of the last window, and of some before it. */
   private recentReads: { readonly at: Micros; readonly fresh: boolean }[] = [];
@@ -98,7 +100,7 @@ export class Measurer implements Observer {
     copy.convergence = this.convergence.clone();
     copy.sampler = this.sampler.clone();
     copy.marks = this.marks.clone();
-    copy.violations = this.violations;
+    copy.violations = this.violations.clone();
     copy.staleReads = this.staleReads.clone();
     copy.recentReads = this.recentReads.slice();
     copy.reach = this.reach.clone();
@@ -134,13 +136,11 @@ export class Measurer implements Observer {
     });
   }
 
-  /** Found so far; a new list whenever it grew. */
-  get foundViolations(): readonly FoundViolation[] {
+  get foundViolations(): Growing<FoundViolation> {
     return this.violations;
   }
 
-  /** Found so far; a new list whenever it grew. */
-  get foundLostWrites(): readonly LostWrite[] {
+  get foundLostWrites(): Growing<LostWrite> {
     return this.missed?.lost ?? NONE_LOST;
   }
 
@@ -155,7 +155,7 @@ export class Measurer implements Observer {
     return {
       ...this.availability.measures(this.world.sites),
       verdict: this.checker.verdict(),
-      violations: this.violations,
+      violations: this.violations.items,
       underRule: this.underRule(),
       epoch: this.epoch,
       staleReads: this.flow.stale.reads,
@@ -169,7 +169,7 @@ export class Measurer implements Observer {
       divergence: divergence(this.world, watched),
       hints: hintsWaiting(this.world, watched),
       freshness: { fresh: reads.filter(({ fresh }) => fresh).length, reads: reads.length },
-      lostWrites: this.foundLostWrites,
+      lostWrites: this.foundLostWrites.items,
       marks: this.marks.bytes,
       samples: this.sampler.samples,
       agree: agree(this.world, watched),
@@ -220,7 +220,7 @@ export class Measurer implements Observer {
     this.knowledge?.stepped(now, slot, watched.replicas[slot]!);
     this.missed?.stepped(now, slot, input, watched);
     const before = this.convergence.convergedAt;
-    this.convergence.stepped(now, slot, watched.replicas);
+    this.convergence.stepped(now, watched.replicas[slot]!, input.kind === 'started');
     this.turnEpoch(before);
   }
 
@@ -320,10 +320,12 @@ export class Measurer implements Observer {
     const violation = underRule ?? inAll;
     if (!violation) return;
     const cause = this.missed?.causeOf(violation, this.attached()) ?? BUG;
-    const found = { ...violation, cause, ...(!underRule && { inherited: true as const }) };
-    this.violations = [...this.violations, found];
+    // The check keeps nothing of it. Not by a spread: in Node each copy would have a shape of its own.
+    const found = Object.assign(violation, { cause });
+    this.violations.push(underRule ? found : { ...found, inherited: true });
     if (!underRule) return;
-    this.epoch = { ...this.epoch, verdict: 'violated', violations: this.epoch.violations + 1 };
+    const { since, switched, violations } = this.epoch;
+    this.epoch = { since, switched, verdict: 'violated', violations: violations + 1 };
   }
 
   private measureStaleness(event: HistoryEvent, record: OperationRecord): void {

@@ -4,6 +4,7 @@
  * are. A page that begins with Raft alone carries none of this.
  */
 import type { Violation } from '../checker/verdict.ts';
+import type { Growing } from '../history/chunked-list.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { HostPair, PairFault } from '../kernel/pairs.ts';
 import type { Flight, ReplicaView, Slot } from '../kernel/ports.ts';
@@ -58,8 +59,7 @@ export class Missed {
     return copy;
   }
 
-  /** Lost so far; a new list whenever it grew. */
-  get lost(): readonly LostWrite[] {
+  get lost(): Growing<LostWrite> {
     return this.lostWrites.list;
   }
 
@@ -118,10 +118,7 @@ export class Missed {
     // Who keeps no copy hands a blind write to those who do: it takes the place of what they have.
     const others = f === 'write' ? reached.filter((view) => isKeptAt(view, key)) : [];
     const there = keeps ? [replicas[slot]!] : others;
-    this.lostWrites.invoked(
-      request,
-      there.map((view) => view.protocol.held(view.state!, key).id),
-    );
+    this.lostWrites.invoked(request, there);
   }
 
   stepped(now: Micros, slot: Slot, input: Input<ProtocolTypes>, watched: Watched): void {

@@ -1,7 +1,7 @@
 /** What the measures know of a scenario, names resolved to indices, and who can reach whom. */
 import type { History } from '../history/recorder.ts';
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
-import type { AgreesBy, Content, Key, Micros } from '../model.ts';
+import type { AgreesBy, Content, HeldVersion, Key, Micros } from '../model.ts';
 
 /** The part that never changes during a run. */
 export interface World {
@@ -45,6 +45,16 @@ export interface World {
 export interface Watched {
   readonly replicas: readonly ReplicaView[];
   readonly history: History;
+}
+
+/** What a replica that is up holds of each key, as long as it takes no step. */
+export function versionsOn({
+  protocol,
+  state,
+}: ReplicaView): (key: Key) => HeldVersion | undefined {
+  if (protocol.versionOf) return (key) => protocol.versionOf!(state!, key);
+  const held = new Map(protocol.versions(state!).map((version) => [version.key, version]));
+  return (key) => held.get(key);
 }
 
 /** Which component each site is in, given the fibres that are cut. */

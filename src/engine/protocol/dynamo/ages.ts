@@ -62,5 +62,7 @@ export function told(state: DynamoState, from: ReplicaId, upTo: Micros): void {
 
 /** How old what this replica knows may be; Infinity = it cannot say. */
 export function ageHere({ state, steady }: Pick<Step, 'state' | 'steady'>): Micros {
-  return steady - state.peers.reduce((least, peer) => Math.min(least, state.upTo[peer]!), steady);
+  let least = steady;
+  for (const peer of state.peers) least = Math.min(least, state.upTo[peer]!);
+  return steady - least;
 }

@@ -72,12 +72,14 @@ export function onReadReply(
   const reading = step.state.coordinations.get(operation);
   if (reading?.kind !== 'reading') return;
   if (reading.answers.some((answer) => answer.from === from)) return;
-  onAnswers(step, { ...reading, answers: appended(reading.answers, { from, version, age }) });
+  const answers = appended(reading.answers, { from, version, age });
+  const { kind, request, askedAt, since, asked, required, answered } = reading;
+  onAnswers(step, { kind, request, askedAt, since, asked, required, answers, answered });
 }
 
 function onAnswers(step: Step, reading: Reading): void {
   const { state, config } = step;
-  const { request, asked, answers, answered, required } = reading;
+  const { request, askedAt, since, asked, answers, answered, required } = reading;
   const complete = answers.length === asked.length;
   if (answered) {
     keepReading(step, reading, complete);
@@ -92,22 +94,31 @@ function onAnswers(step: Step, reading: Reading): void {
   const versions = answers.map(({ version }) => version);
   const newest = config.bug === 'first-answer-wins' ? versions[0]! : newestOf(versions, config);
   // All that any of them had is in it.
-  const age = Math.min(...answers.map((answer) => answer.age));
+  const age = answers.reduce((least, answer) => Math.min(least, answer.age), Infinity);
   const isAwaited = config.readRepair === 'blocking' && config.bug !== 'repair-not-awaited';
   if (isAwaited) {
     const waitingFor = repairStale(step, reading, request.id);
     const upToDate = readFrom.filter((replica) => !waitingFor.includes(replica));
     if (shortage(required, upToDate, regionOf(config)) !== null) {
-      const { askedAt, since } = reading;
-      const repairing = { request, askedAt, since, required, newest, age, readFrom, upToDate };
-      state.coordinations.set(request.id, { kind: 'repairing', ...repairing });
+      const kind = 'repairing';
+      state.coordinations.set(request.id, {
+        kind,
+        request,
+        askedAt,
+        since,
+        required,
+        newest,
+        age,
+        readFrom,
+        upToDate,
+      });
       armSpeculation(step, request.id);
       return;
     }
   }
   const over = complete || request.op.f !== 'read';
   keepReading(step, over ? reading : { ...reading, answered: true }, over);
-  conclude(step, { ...reading, newest, age, readFrom });
+  conclude(step, { request, askedAt, since, newest, age, readFrom });
   if (!isAwaited) repairStale(step, reading, 0);
 }
 
@@ -176,8 +187,8 @@ function conclude(
     }
     case 'update': {
       const made = merges(newest)
-        ? mergingVersion(step, { ...request, op }, newest)
-        : changedVersion(step, { ...request, op }, newest, late);
+        ? mergingVersion(step, request, op, newest)
+        : changedVersion(step, request, op, newest, late);
       if (made === null) return decline(step, request, seen, readFrom);
       return startWrite(step, made, readFrom);
     }

@@ -57,7 +57,7 @@ export function startWrite(step: Step, version: Version, readFrom: readonly Repl
   // Whoever makes a change keeps it, be the key its own or not: its next one is made of it.
   if (merges(version)) apply(step, version);
   if (own !== undefined) take(step, own.owner, version);
-  const acked = [...(own === undefined ? [] : [state.self]), ...hinted];
+  const acked = own === undefined ? hinted : [state.self].concat(hinted);
   onAcks(step, { version, readFrom, targets, required }, acked, false);
   if (config.hintedHandoff) for (const owner of unplaced) hintFor(step, owner, version);
 }
@@ -103,7 +103,7 @@ function onAcks(step: Step, write: Write, acked: readonly ReplicaId[], wasAnswer
     out.note({ kind: 'acknowledged', operation: value.id, key, by: acked });
     out.respond(value.id, acknowledgement(write, acked));
   }
-  if (targets.every(({ replica }) => acked.includes(replica))) {
+  if (acked.length >= targets.length && targets.every(({ replica }) => acked.includes(replica))) {
     state.coordinations.delete(value.id);
     out.cancelTimer(`operation/${value.id}`);
     return;
@@ -122,12 +122,15 @@ function isEnough(
 }
 
 function acknowledgement({ version, readFrom }: Write, acked: readonly ReplicaId[]): Reply {
-  const { id: _, data, ...more } = version.value;
+  const { value, seen } = version;
+  const { data } = value;
   const answeredBy = readFrom.length > 0 ? readFrom : acked;
   // Removed: nothing is left behind.
   if (data === null) return { outcome: 'ok', answeredBy };
-  if (version.seen === null) return { outcome: 'ok', data, ...more, answeredBy };
-  return { outcome: 'ok', data, ...more, answeredBy, seen: version.seen };
+  const isNumber = value.is === undefined && value.mark === undefined;
+  if (seen && isNumber) return { outcome: 'ok', data, answeredBy, seen };
+  const { id: _, data: __, ...more } = value;
+  return { outcome: 'ok', data, ...more, answeredBy, ...(seen && { seen }) };
 }
 
 /** Too late for whoever has not acknowledged: it gets a hint, and an unanswered client unknown. */

@@ -156,6 +156,7 @@ export const dynamo: Protocol<DynamoTypes> = {
   held: (state, key) => state.store.get(key)?.value ?? ABSENT,
   changed: (state) => state.changed,
   versions: (state) => [...state.store.values()],
+  versionOf: (state, key) => state.store.get(key),
   hintsFor: (state) => state.hints.list,
 };
 

@@ -2,6 +2,7 @@
 import type { Stamp } from '../../causality/stamp.ts';
 import { NO_HISTORY, advance, join } from '../../causality/version-vector.ts';
 import type { At } from '../../data/record.ts';
+import { isBare } from '../../model.ts';
 import type { Content, Micros, Operation, Request } from '../../model.ts';
 import { othersOf } from './confirmed.ts';
 import { changed, joined } from './joining.ts';
@@ -26,32 +27,30 @@ export function newVersion(
   const held = join(state.contexts.get(key) ?? NO_HISTORY, base?.vector ?? NO_HISTORY);
   return {
     key,
-    value: { id: request.id, ...content },
+    value: isBare(content)
+      ? { id: request.id, data: content.data }
+      : { id: request.id, ...content },
     stamp,
     vector: advance(held, state.self, stamp[0]),
     seen: base?.value ?? null,
   };
 }
 
-type Update = Request & { readonly op: Extract<Operation, { f: 'update' }> };
+type Update = Extract<Operation, { f: 'update' }>;
 
-const whoseChange = ({ state, config, now }: Step, { id, client, shown }: Request): At => ({
-  id,
-  replica: state.self,
-  copies: config.members.length,
-  client,
-  now,
-  ...(shown && { shown }),
-});
+function whoseChange({ state, config, now }: Step, { id, client, shown }: Request): At {
+  const at = { id, replica: state.self, copies: config.members.length, client, now };
+  return shown ? { ...at, shown } : at;
+}
 
 /** What a change makes of the version that was read. Null: the answer is no. */
 export function changedVersion(
   step: Step,
-  request: Update,
+  request: Request,
+  { key, change }: Update,
   read: Version,
   dated: Micros | null,
 ): Version | null {
-  const { key, change } = request.op;
   const content = step.config.kindOf(key).change(read.value, change, whoseChange(step, request));
   return content && newVersion(step, request, content, read, dated);
 }
@@ -62,11 +61,11 @@ export function changedVersion(
  */
 export function mergingVersion(
   step: Step,
-  request: Update,
+  request: Request,
+  { key, change }: Update,
   read: MergingVersion,
 ): MergingVersion | null {
   const { state, config } = step;
-  const { key, change } = request.op;
   const base = joined(read, stored(state, config, key) as MergingVersion, config);
   const { change: changing, join: joining, needsOthers } = config.kindOf(key);
   // What its client has seen may not have come here yet. It needs no mention in `merged`: whoever takes in

@@ -77,9 +77,9 @@ export function apply(step: Step, version: Version, blindly = false): void {
   if (merges(current) && merges(version)) return take(step, joined(current, version, config));
   if (compareVersions(current, version) === 0) return;
   const wins = blindly || supersedes(version, current, config);
-  const [kept, dropped] = wins ? [version, current] : [current, version];
-  const knew = dominates(state.contexts.get(key) ?? NO_HISTORY, version.vector);
-  keep(state, version);
+  const kept = wins ? version : current;
+  const dropped = wins ? current : version;
+  const knew = keep(state, version);
   if (wins) {
     const taken = undated(version, config);
     state.store.set(key, taken);
@@ -162,13 +162,19 @@ export function replay(state: DynamoState, record: DynamoRecord): void {
   }
 }
 
-/** Notes that a version was held here: its causal history, its id, and its stamp if made here. */
-function keep(state: DynamoState, version: Version): void {
+/**
+ * Notes that a version was held here: its causal history, its id, and its stamp if made here. True when all
+ * of that history was known.
+ */
+function keep(state: DynamoState, version: Version): boolean {
   const { key, vector } = version;
-  state.contexts.set(key, join(state.contexts.get(key) ?? NO_HISTORY, vector));
+  const context = state.contexts.get(key) ?? NO_HISTORY;
+  const all = join(context, vector);
+  if (all !== context) state.contexts.set(key, all);
   // An own event's counter is the time of its stamp: never reuse one after a crash.
   state.lastStamp = Math.max(state.lastStamp, vector[state.self] ?? 0);
   remember(state, version);
+  return all === context;
 }
 
 /**

@@ -59,6 +59,7 @@ export const once = ({ kind }: DynamoMessage): boolean =>
 
 /** Versions a receiver may store. A read reply only informs the coordinator, which stores nothing. */
 export function carries(message: DynamoMessage): readonly VersionId[] {
+  if (message.kind === 'copy') return [message.version.value.id];
   if (message.kind === 'read-reply') return NO_IDS;
   const versions = versionsIn(message);
   return versions.length === 0 ? NO_IDS : versions.map(({ value }) => value.id);

@@ -82,6 +82,7 @@ function becomeLeader(state: RaftState, context: Context, votes: ReadonlySet<Rep
     round: now,
     confirmed: now,
     reads: [],
+    newest: [],
     writes: new Map(),
   };
   state.role = lead;

@@ -197,6 +197,7 @@ export function createRaft<S extends object>(
     }),
     held: (state, key) => machine.read(state.machine, { f: 'read', key }).seen ?? NOTHING,
     versions: (state) => machine.versions(state.machine),
+    ...(machine.versionOf && { versionOf: (state, key) => machine.versionOf!(state.machine, key) }),
     hintsFor: () => [],
     wanted: ({ wanted, configuration }) => wanted?.members ?? configuration.groups.at(-1) ?? [],
   };

@@ -8,7 +8,7 @@ import type { ReplicaId, Request } from '../../model.ts';
 import { termAt } from './log.ts';
 import { confirmRounds, startRound } from './replicate.ts';
 import { answer } from './roles.ts';
-import type { Context, Leadership, RaftState } from './state.ts';
+import type { Context, Leadership, PendingRead, RaftState } from './state.ts';
 
 function answerRead(
   state: RaftState,
@@ -58,13 +58,16 @@ export function advanceReads(state: RaftState, lead: Leadership, context: Contex
     lead.reads = lead.reads.map((read) => {
       if (read.readIndex >= 0) return read;
       out.note({ kind, id: read.request.id, index: state.commitIndex });
-      return { ...read, readIndex: state.commitIndex, round };
+      return { request: read.request, origin: read.origin, readIndex: state.commitIndex, round };
     });
     confirmRounds(state, lead, context);
   }
-  lead.reads = lead.reads.filter(({ request, origin, readIndex, round }) => {
-    const proved = readIndex >= 0 && round <= lead.confirmed && readIndex <= state.lastApplied;
-    if (proved) answerRead(state, context, origin, request);
-    return !proved;
+  const isProved = ({ readIndex, round }: PendingRead): boolean =>
+    readIndex >= 0 && round <= lead.confirmed && readIndex <= state.lastApplied;
+  if (!lead.reads.some(isProved)) return;
+  lead.reads = lead.reads.filter((read) => {
+    if (!isProved(read)) return true;
+    answerRead(state, context, read.origin, read.request);
+    return false;
   });
 }

@@ -29,7 +29,8 @@ export function sendAppend(
     return;
   }
   const prevLogIndex = progress.next - 1;
-  const entries = entriesFrom(state.log, progress.next, BATCH);
+  const keepsUp = lead.newest.length > 0 && progress.next === lastIndex(state.log);
+  const entries = keepsUp ? lead.newest : entriesFrom(state.log, progress.next, BATCH);
   context.out.send(to, {
     kind: 'append-entries',
     term: state.term,
@@ -85,7 +86,8 @@ export function appendToLog(
 ): void {
   appendEntry(state.log, entry);
   const index = lastIndex(state.log);
-  const onDisk = out.persistMeanwhile({ kind: 'entries', from: index, entries: [entry] });
+  lead.newest = [entry];
+  const onDisk = out.persistMeanwhile({ kind: 'entries', from: index, entries: lead.newest });
   if (onDisk || config.bug === 'leader-counts-before-sync')
     lead.progress[state.self]!.match = index;
   if (entry.kind === 'configuration') {
@@ -99,18 +101,19 @@ export function appendToLog(
 const matchOf = (progress: Progress): number => progress.match;
 const ackedOf = (progress: Progress): number => progress.acked;
 
-/** The greatest value that a majority has reached, of every group that decides. */
+/** The greatest value that a majority has reached, of every group that decides; no less than `known`. */
 function reachedByMajority(
   state: RaftState,
   lead: Leadership,
   context: Context,
   valueOf: (progress: Progress) => number,
+  known: number,
 ): number {
   const { groups } = state.configuration;
-  const reached = reachedIn(groups[0]!, lead, context, valueOf);
+  const reached = reachedIn(groups[0]!, lead, context, valueOf, known);
   return groups.length === 1
     ? reached
-    : Math.min(reached, reachedIn(groups[1]!, lead, context, valueOf));
+    : Math.min(reached, reachedIn(groups[1]!, lead, context, valueOf, known));
 }
 
 function reachedIn(
@@ -118,13 +121,16 @@ function reachedIn(
   lead: Leadership,
   { config, now }: Context,
   valueOf: (progress: Progress) => number,
+  known: number,
 ): number {
   let need = majority(group);
   if (config.bug === 'majority-of-reachable') {
     const reachable = countFrom(now - config.electionTimeoutMax, group, lead, ackedOf);
     need = Math.floor(reachable / 2) + 1;
   }
-  let best = -Infinity;
+  // Of most answers nothing follows.
+  if (countFrom(known + 1, group, lead, valueOf) < need) return known;
+  let best = known;
   for (const id of group) {
     const value = valueOf(lead.progress[id]!);
     if (value > best && countFrom(value, group, lead, valueOf) >= need) best = value;
@@ -150,7 +156,7 @@ function countFrom(
 /** Notes the newest round that a majority has acknowledged, and so when leadership was last proved. */
 export function confirmRounds(state: RaftState, lead: Leadership, context: Context): void {
   const { config, now, out } = context;
-  const round = reachedByMajority(state, lead, context, ackedOf);
+  const round = reachedByMajority(state, lead, context, ackedOf, lead.confirmed);
   if (round <= lead.confirmed) return;
   lead.confirmed = round;
   if (!config.checkQuorum) return;
@@ -163,7 +169,7 @@ export function confirmRounds(state: RaftState, lead: Leadership, context: Conte
 
 /** Commits what a majority holds. */
 export function advanceCommit(state: RaftState, lead: Leadership, context: Context): void {
-  const index = reachedByMajority(state, lead, context, matchOf);
+  const index = reachedByMajority(state, lead, context, matchOf, state.commitIndex);
   if (index <= state.commitIndex) return;
   // §5.4.2: only entries of the current term commit by counting; older ones commit with them.
   if (

@@ -10,7 +10,7 @@ import type {
   StateMachine,
 } from '../../model.ts';
 import { cloneLog, lastIndex, termAt } from './log.ts';
-import type { Log } from './log.ts';
+import type { Entry, Log } from './log.ts';
 import type {
   Configuration,
   RaftMessage,
@@ -55,6 +55,8 @@ export interface Leadership {
   /** Newest round that a majority has acknowledged. */
   confirmed: Round;
   reads: PendingRead[];
+  /** The last entry of the log by itself: one list for the disk and for every follower that keeps up. */
+  newest: readonly Entry[];
   /** Appended, uncommitted operations and who asked for them. */
   readonly writes: Map<OperationId, ReplicaId>;
 }

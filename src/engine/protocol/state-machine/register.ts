@@ -109,11 +109,12 @@ export function createRegisters(
     clone: (state) => ({ cells: new Map(state.cells) }),
     snapshot: (state): readonly (readonly [Key, Cell])[] => [...state.cells],
     restore: (snapshot) => ({ cells: new Map(snapshot as readonly (readonly [Key, Cell])[]) }),
-    versions: (state) =>
-      [...state.cells].map(([key, { value, index }]): HeldVersion => ({
-        key,
-        value,
-        stamp: [index, 0],
-      })),
+    versions: (state) => [...state.cells.keys()].map((key) => versionOf(state, key)!),
+    versionOf,
   };
+}
+
+function versionOf({ cells }: Registers, key: Key): HeldVersion | undefined {
+  const cell = cells.get(key);
+  return cell && { key, value: cell.value, stamp: [cell.index, 0] };
 }
