@@ -205,7 +205,7 @@ export const hiLatn: LessonMessages = {
     afterwards: 'Common copy se naya balance dikh jaata hai. Par usse koi line mein nahi lagta.',
   },
   down: {
-    title: 'Band, kata, ya aadha behra',
+    title: 'Band, kata ya behra',
     aim: 'Bahar se har chuppi ek jaisi lagti hai',
     stops: 'Leader BKC band ho jaata hai. Ek second baad Asha ka payment.',
     goesOn: 'Baaki chaar ke paas phir se leader hai, aur Asha ka payment ho gaya.',
