@@ -52,6 +52,13 @@ export function wishOf(id: OperationId): OperationId {
   return client < CALLERS ? id : operationId(client % CALLERS, Math.floor(ordinalOf(id) / STEPS));
 }
 
+/**
+ * The same time, as an integer where it fits one. V8 keeps a field that has once been given a whole number in
+ * floating point that way, in a box of its own in every object of that shape, and what is worked out from it
+ * spreads that: a single such time would make every message and record a third larger.
+ */
+export const unboxed = (time: Micros): Micros => ((time | 0) === time ? time | 0 : time);
+
 /** `list` with one more item, as long as it has to be: `[...list, item]` takes room for many more. */
 export function appended<T>(list: readonly T[], item: T): readonly T[] {
   return list.length === 0 ? [item] : list.toSpliced(list.length, 0, item);

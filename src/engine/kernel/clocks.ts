@@ -1,4 +1,5 @@
 /** The clocks of hosts: skewed, and fast or slow. */
+import { unboxed } from '../model.ts';
 import type { Micros } from '../model.ts';
 import type { Core } from './core.ts';
 import type { Replica } from './replica.ts';
@@ -19,12 +20,12 @@ export class Clocks {
 
   /** The replica's own clock: what it stamps with. */
   shown(replica: Owner): Micros {
-    return this.core.now + replica.clockOffset + this.gained(replica);
+    return unboxed(this.core.now + replica.clockOffset + this.gained(replica));
   }
 
   /** A clock that no skew makes jump: what it measures time-outs with. */
   steady(replica: Owner): Micros {
-    return this.core.now + this.hosts[replica.host]!.clockOffset + this.gained(replica);
+    return unboxed(this.core.now + this.hosts[replica.host]!.clockOffset + this.gained(replica));
   }
 
   /** What a clock that runs fast or slow has gained since time 0. */

@@ -3,6 +3,7 @@
  * the trace. Interventions come first at their microsecond, in list order, and take no seq. All that is
  * stateful is copied by `clone`.
  */
+import { unboxed } from '../model.ts';
 import type { ClientId, Micros, Request } from '../model.ts';
 import { Core, EVENT, kindOf, namedBy } from './core.ts';
 import { attemptCause, Draws } from './draws.ts';
@@ -179,15 +180,15 @@ export class Kernel implements ClientOut {
       if (act && act.at <= eventAt) {
         if (act.at > t) break;
         this.acts = this.acts.slice(1);
-        core.now = act.at;
+        core.now = unboxed(act.at);
         this.carryOut(act);
       } else {
         if (eventAt > t || eventAt === Infinity) break;
-        core.now = eventAt;
+        core.now = unboxed(eventAt);
         this.process(core.queue.pop());
       }
     }
-    if (t > core.now && t < Infinity) core.now = t;
+    if (t > core.now && t < Infinity) core.now = unboxed(t);
   }
 
   /** Adds an intervention, after those of the same instant. Throws RangeError unless `at` > now. */

@@ -1,4 +1,5 @@
 /** Messages from leaving to their end: one queued event each, whatever the length of the route. */
+import { unboxed } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { EVENT } from './core.ts';
 import type { Core } from './core.ts';
@@ -203,7 +204,7 @@ export class Mail implements StreamPort {
   private accessTime(end: Endpoint, { from, to, cause, index }: Transit): Micros {
     const client = -1 - end;
     const drawn = this.core.draws.uniform(ACCESS, client, from, to, 0, cause, index);
-    return Math.max(1, sample(this.access[client]!.delay, drawn));
+    return unboxed(Math.max(1, sample(this.access[client]!.delay, drawn)));
   }
 
   private bury(transit: Transit, death: DeathRecord): void {

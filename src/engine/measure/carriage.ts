@@ -32,23 +32,66 @@ export interface Carrier {
   waits: Wait | null;
 }
 
+/** While messages carry it. */
 interface Carried {
   /** Who may write it; whoever else takes a copy first. */
   readonly pen: object;
   readonly carriers: Carrier[];
 }
 
+/**
+ * Nearly all that is kept for good is of messages that simply arrived when they were due. Of those four numbers
+ * say everything, in a fifth of the room: flight, both ends in one, sentAt, dueAt.
+ */
+type Packed = readonly number[];
+const PACKED = 4;
+/** More than there are replicas. */
+const SLOTS = 2 ** 12;
+
+const isPlain = ({ fate, at, dueAt, waits }: Carrier): boolean =>
+  fate === 'arrived' && at === dueAt && waits === null;
+
+function packed(carriers: readonly Carrier[]): Packed {
+  const numbers = new Array<number>(PACKED * carriers.length);
+  carriers.forEach(({ flight, from, to, sentAt, dueAt }, i) => {
+    numbers[PACKED * i] = flight;
+    numbers[PACKED * i + 1] = from * SLOTS + to;
+    numbers[PACKED * i + 2] = sentAt;
+    numbers[PACKED * i + 3] = dueAt;
+  });
+  return numbers;
+}
+
+function unpacked(numbers: Packed): Carrier[] {
+  const carriers: Carrier[] = [];
+  for (let i = 0; i < numbers.length; i += PACKED) {
+    const ends = numbers[i + 1]!;
+    const carrier = carrierOf({
+      id: numbers[i]!,
+      from: Math.floor(ends / SLOTS),
+      to: ends % SLOTS,
+      sentAt: numbers[i + 2]!,
+      dueAt: numbers[i + 3]!,
+    });
+    carrier.fate = 'arrived';
+    carrier.at = carrier.dueAt;
+    carriers.push(carrier);
+  }
+  return carriers;
+}
+
 /** Repeats of one message to one replica that are remembered: the first ones and the latest. */
 const REPEATS = 3;
 
 export class Carriage {
-  private carriers = new ByOperation<Carried>();
+  private carriers = new ByOperation<Carried | Packed>();
   private pen = {};
   /** When the weather last took a message, by "from/to". */
   private losses = new Map<string, Micros>();
 
   of(version: VersionId): readonly Carrier[] {
-    return this.carriers.get(version)?.carriers ?? [];
+    const known = this.carriers.get(version) ?? [];
+    return 'pen' in known ? known.carriers : unpacked(known);
   }
 
   /** Whether the latest loss between two replicas, either way, lies in a stretch of time. */
@@ -70,11 +113,13 @@ export class Carriage {
 
   /** A carrier was stepped at its destination, which now holds `held` of the version's key. */
   arrived(flight: Flight, version: VersionId, at: Micros, held: VersionId): void {
-    const carrier = this.carrier(version, flight);
+    const { carriers } = this.writable(version);
+    const carrier = carriers.findLast((each) => each.flight === flight.id);
     if (!carrier) return;
     carrier.fate = held === version ? 'arrived' : 'beaten';
     carrier.at = at;
     carrier.beatenBy = held === version ? null : held;
+    if (carriers.every(isPlain)) this.carriers.set(version, packed(carriers));
   }
 
   /** A message arrived and waits; one that waits twice has waited since the first time. */
@@ -112,14 +157,26 @@ export class Carriage {
   private writable(version: VersionId): Carried {
     const { pen } = this;
     const known = this.carriers.get(version);
-    if (known?.pen === pen) return known;
-    const own = { pen, carriers: known?.carriers.map((carrier) => ({ ...carrier })) ?? [] };
+    if (known && 'pen' in known && known.pen === pen) return known;
+    const own = { pen, carriers: this.of(version).map(copied) };
     this.carriers.set(version, own);
     return own;
   }
 }
 
-function carrierOf({ id, from, to, sentAt, dueAt }: Flight): Carrier {
+/** Field by field: in Node a spread makes objects of another shape, which slows whoever looks at both. */
+function copied(carrier: Carrier): Carrier {
+  const { flight, from, to, sentAt, dueAt, fate, at, fibre, beatenBy, waits } = carrier;
+  return { flight, from, to, sentAt, dueAt, fate, at, fibre, beatenBy, waits };
+}
+
+function carrierOf({
+  id,
+  from,
+  to,
+  sentAt,
+  dueAt,
+}: Pick<Flight, 'id' | 'from' | 'to' | 'sentAt' | 'dueAt'>): Carrier {
   return {
     flight: id,
     from,

@@ -93,7 +93,6 @@ export class LostWrites {
 
   /** A coordinator is about to step a request; `there`: itself, or who keeps the key for it. */
   invoked({ id, op }: Request, there: readonly ReplicaView[]): void {
-    if (op.f === 'read') return;
     // Through a second coordinator a version that is held already descends from more.
     const isAgain = this.ancestry.isBorn(id);
     if (op.f === 'write' || isAgain) {

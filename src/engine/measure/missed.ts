@@ -110,6 +110,8 @@ export class Missed {
   ): void {
     const { state, protocol, service } = replicas[slot]!;
     if (!state || !this.mayMiss(service)) return;
+    // Causes and fates are those of versions.
+    if (request.op.f === 'read') return;
     const keeps = protocol.responsible(state, request.op.key);
     this.causes.invoked(request.id, { slot, at: now, keeps });
     // A log decides later what a write comes after.

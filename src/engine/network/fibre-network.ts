@@ -19,6 +19,7 @@ import type { Leg } from '../kernel/ports.ts';
 import type { FibreCondition, Network } from '../kernel/spec.ts';
 import { deathOn } from '../kernel/transit.ts';
 import type { DeathRecord, Transit } from '../kernel/transit.ts';
+import { unboxed } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { Conditions } from './conditions.ts';
 import { Latencies } from './latency.ts';
@@ -261,7 +262,7 @@ export class FibreNetwork implements Network {
     const { capacity } = this.spec.fibres[fibre]!;
     const bytes = capacity === undefined ? 0 : (this.spec.bytes?.(transit) ?? 0);
     const onTheWire = bytes === 0 ? 0 : Math.ceil((bytes * 1_000_000) / capacity!);
-    return this.conditions.crossing(fibre, enter, usual, onTheWire);
+    return unboxed(this.conditions.crossing(fibre, enter, usual, onTheWire));
   }
 
   /** How the message will end if nothing changes: the first loss or cut that it has yet to meet. */

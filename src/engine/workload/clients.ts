@@ -4,7 +4,7 @@
  * edge. One operation is one interval and one id, retries included.
  */
 import type { ClientOut, ClientPort, Slot } from '../kernel/ports.ts';
-import { clientOf, operationId, ordinalOf } from '../model.ts';
+import { clientOf, operationId, ordinalOf, unboxed } from '../model.ts';
 import type {
   Change,
   Content,
@@ -274,7 +274,7 @@ export class Clients implements ClientPort {
     const config = this.config(client);
     const ordinal = state.ordinal++;
     const id = operationId(client, ordinal);
-    const deadline = now + config.deadline;
+    const deadline = unboxed(now + config.deadline);
     this.history.invoke({
       id,
       client,

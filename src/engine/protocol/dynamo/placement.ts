@@ -12,10 +12,18 @@ import type { Ring, Walk } from './ring.ts';
 import { rankOf } from './round-trips.ts';
 import type { DynamoConfig, DynamoState, Placed, Placement, Step, Target } from './types.ts';
 
+/** One for all replicas of a service: what is looked up at nearly every step stays in the processor's cache. */
+const rings = new WeakMap<DynamoConfig, Ring>();
+
 /** The ring of a configuration: so many copies of a key anywhere, or so many in every region. */
-export function ringUnder({ members, outside, n, perRegion, regions }: DynamoConfig): Ring {
+export function ringUnder(config: DynamoConfig): Ring {
+  const known = rings.get(config);
+  if (known) return known;
+  const { members, outside, n, perRegion, regions } = config;
   const keepers = members.filter((member) => !outside.includes(member));
-  return ringOf(keepers, n, perRegion === null ? null : { copies: perRegion, regions });
+  const ring = ringOf(keepers, n, perRegion === null ? null : { copies: perRegion, regions });
+  rings.set(config, ring);
+  return ring;
 }
 
 export function regionOf(config: DynamoConfig): RegionOf {

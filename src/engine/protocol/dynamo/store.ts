@@ -6,6 +6,7 @@ import { FIRST_STAMP, compareVersions } from '../../causality/stamp.ts';
 import { NO_HISTORY, dominates, join } from '../../causality/version-vector.ts';
 import { INITIAL, appended, clientOf } from '../../model.ts';
 import type { Content, Key, OperationId, ReplicaId } from '../../model.ts';
+import { applied } from './applied.ts';
 import { dropHints, hintLike, putHint } from './hints.ts';
 import { NOTHING_MERGED, hasMore, joined, merges } from './joining.ts';
 import { walkOf } from './ring.ts';
@@ -84,7 +85,7 @@ export function apply(step: Step, version: Version, blindly = false): void {
     const taken = undated(version, config);
     state.store.set(key, taken);
     state.changed = appended(state.changed, key);
-    out.persist({ kind: 'applied', version: taken }, config.commitLog === 'batch');
+    out.persist(applied(taken), config.commitLog === 'batch');
   }
   // A retry through another coordinator may carry the same id under another stamp.
   const sameId = current.value.id === version.value.id;
@@ -104,7 +105,7 @@ function take({ state, out }: Step, version: Version): void {
   keep(state, version);
   state.store.set(key, version);
   state.changed = appended(state.changed, key);
-  out.persist({ kind: 'applied', version });
+  out.persist(applied(version));
 }
 
 /** A removal whose date is thrown away: whatever older version still comes by brings the key back. */
