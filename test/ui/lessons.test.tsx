@@ -235,8 +235,8 @@ describe('an exercise', () => {
       fireEvent.click(
         within(screen.getByRole('group', { name: who })).getByRole('button', { name }),
       );
-    const lost = ['Paid', 'No answer'].flatMap((first) =>
-      ['₹500', '₹100', 'No answer'].map((second) => {
+    const lost = ['Paid', 'Refuses'].flatMap((first) =>
+      ['₹500', '₹100', 'Refuses'].map((second) => {
         answer('Mumbai tells Asha', first);
         answer('Delhi tells Ravi', second);
         const worlds = [...document.querySelectorAll('.lesson-worlds button')];
@@ -391,6 +391,12 @@ it('a lesson’s acts can be added and removed in its form', async () => {
   fireEvent.click(hers.getByLabelText('Ask before this'));
   await settle();
   expect(hers.getByText('Failed: right in this run')).toBeVisible();
+  fireEvent.click(screen.getByLabelText('Set a task'));
+  fireEvent.change(screen.getByRole('combobox', { name: 'Goal 1' }), {
+    target: { value: 'ravi.sees' },
+  });
+  await settle();
+  expect(screen.getByRole('alert')).toHaveTextContent('also holds before anybody has asked');
 });
 
 it('a clicker leads through a talk, from lesson to lesson, to the card', async () => {

@@ -53,7 +53,7 @@ export interface Made {
   readonly options: Readonly<Record<Micros, readonly Offered[]>>;
   /** The task's readings in the teacher's own run. */
   readonly now: Readings;
-  readonly task: 'sound' | 'unsolved' | 'solvedAtStart';
+  readonly task: 'sound' | 'unsolved' | 'solvedAtStart' | 'nothing';
 }
 
 export const GOALS = 3;
@@ -264,6 +264,7 @@ export async function makeLesson(
     words: { [language]: words },
   });
   const standing = allMet(goal, atStart!) ? 'solvedAtStart' : 'sound';
-  const task = allMet(goal, now!) ? standing : 'unsolved';
+  const reached = allMet(goal, now!) ? standing : 'unsolved';
+  const task = goal.some(([, , to]) => to === null) ? 'nothing' : reached;
   return { lesson, options, now: now!, task: draft.task ? task : 'sound' };
 }

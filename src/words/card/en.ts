@@ -4,15 +4,18 @@ export const en = {
     title: 'C, A, P on one card',
     means: 'The three words, and who chose what',
     letters: {
-      C: ['One story', 'Once anybody has been told, nobody is told something older.'],
-      A: ['Answered', 'Every copy that works answers whoever asks it.'],
-      P: ['A cut', 'Messages between copies get lost. It happens to you; you do not choose it.'],
+      C: ['Consistency: one story', 'Once anybody has been told, nobody is told something older.'],
+      A: ['Availability: answered', 'Every copy that works answers whoever asks it.'],
+      P: [
+        'Partition: a cut',
+        'Messages between copies get lost. It happens to you; you do not choose it.',
+      ],
     },
     choice: 'While it happens: C or A. Otherwise: fast or C.',
     not: 'It is not “pick two of three”, and C is not the C of ACID.',
     who: 'Who chose what',
     whoMeans:
-      'No company chooses once: each kind of data does. Simplified, and not affiliated with any of them.',
+      'No company chooses once: each kind of data does. As commonly told, simplified, and not affiliated with any of them.',
     chose: {
       upi: ['UPI', 'Right or nothing, and Pending when nobody knows.'],
       paytm: ['Paytm’s wallet, in its time', 'Always an answer, up to a limit.'],
@@ -46,7 +49,7 @@ export const en = {
       ],
       eventual: [
         'What is hard about eventual consistency?',
-        'Nothing says when, or who wins. You may not see your own change, and the newest clock may throw a confirmed one away. So I keep a user on one copy, use kinds of data that can be joined, and list what was lost. Comparing time stamps is not a vector clock.',
+        'Nothing says when, or who wins. You may not see your own change, and the newest clock may throw a confirmed one away. So I keep a user on one copy, use kinds of data that can be joined, and list what was lost. Time stamps cannot tell a conflict from a newer value; vector clocks can.',
       ],
       both: [
         'Can I have C and A?',
@@ -78,7 +81,7 @@ export const en = {
       ],
       spanner: [
         'Does Spanner, or a perfect network, beat CAP?',
-        'No. Good cables make cuts rare, not impossible, and in one the small side is refused. Money buys fewer cuts and shorter ways.',
+        'No. Good cables make cuts rare, not impossible, and in one the small side is refused. Money buys fewer cuts and shorter ways. TrueTime orders transactions; it gets no message across a cut.',
       ],
       proof: [
         'Prove it at the whiteboard.',

@@ -7,12 +7,12 @@ export const hiLatn: CardMessages = {
     means: 'Teen shabd, aur kisne kya chuna',
     letters: {
       C: [
-        'Ek hi kahani',
+        'Consistency: ek hi kahani',
         'Ek baar kisi ko bata diya, toh phir kisi ko usse purani baat nahi batayi jaati.',
       ],
-      A: ['Jawab mila', 'Har chalu copy har sawaal ka jawab deti hai.'],
+      A: ['Availability: jawab mila', 'Har chalu copy har sawaal ka jawab deti hai.'],
       P: [
-        'Network cut',
+        'Partition: network cut',
         'Copies ke beech messages kho jaate hain. Yeh ho jaata hai; isko chuna nahi jaata.',
       ],
     },
@@ -20,7 +20,7 @@ export const hiLatn: CardMessages = {
     not: 'Yeh “teen mein se do chuniye” nahi hai, aur yeh C, ACID wala C nahi hai.',
     who: 'Kisne kya chuna',
     whoMeans:
-      'Chunav company ka nahi, har tarah ke data ka hota hai. Yeh saral roop hai; inmein se kisi se hamara sambandh nahi.',
+      'Chunav company ka nahi, har tarah ke data ka hota hai. Yeh aam bayaan ka saral roop hai; inmein se kisi se hamara sambandh nahi.',
     chose: {
       upi: ['UPI', 'Sahi, warna nahi. Aur jab kisi ko pata na ho, toh Pending.'],
       paytm: ['Paytm ka wallet, apne daur mein', 'Jawab zaroor, ek limit tak.'],
@@ -57,7 +57,7 @@ export const hiLatn: CardMessages = {
       ],
       eventual: [
         'Eventual consistency mein mushkil kya hai?',
-        'Yeh tay nahi ki kab, aur kaun jeetega. Apna hi badlav na dikhe, ya ghadi ke hisaab se naya write ek confirm hue write ko mita de. Isliye user ko ek hi copy par rakhna, jud sakne wale data types lena, aur jo khoya uski list banana. Timestamps compare karna vector clock nahi hai.',
+        'Yeh tay nahi ki kab, aur kaun jeetega. Apna hi badlav na dikhe, ya ghadi ke hisaab se naya write ek confirm hue write ko mita de. Isliye user ko ek hi copy par rakhna, jud sakne wale data types lena, aur jo khoya uski list banana. Timestamp se conflict aur nayi value ka farak nahi dikhta; vector clock se dikhta hai.',
       ],
       both: [
         'Kya C aur A dono mil sakte hain?',
@@ -89,7 +89,7 @@ export const hiLatn: CardMessages = {
       ],
       spanner: [
         'Kya Spanner, ya perfect network, CAP ko hara deta hai?',
-        'Nahi. Achhi cables se cut kam hote hain, namumkin nahi, aur cut mein chhoti side ko mana kiya jaata hai. Paise se kam cuts aur chhote raaste milte hain.',
+        'Nahi. Achhi cables se cut kam hote hain, namumkin nahi, aur cut mein chhoti side ko mana kiya jaata hai. Paise se kam cuts aur chhote raaste milte hain. TrueTime transactions ka order tay karta hai; cut ke paar message nahi bhejta.',
       ],
       proof: [
         'Whiteboard par prove kijiye.',

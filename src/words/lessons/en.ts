@@ -132,16 +132,17 @@ export const en = {
     noCut:
       'No cable is cut today. Twelve customers pay, and whichever copy is asked answers at once.',
     atOnce: 'A payment takes {write.p50Ms}: to the nearest copy and back.',
-    asksFirst: 'The same customers under “Right, or nothing”, which asks the other copies first.',
+    asksFirst:
+      'The same customers under “Right, or nothing”, which asks other copies first. A cable takes about 20 ms here, as between distant cities.',
     howLong: 'How long will a payment take?',
     asBefore: 'As before: nothing is broken',
     oneJourney: '10 to 50 ms: one journey',
     more: 'More than 50 ms',
     thereAndBack: 'Asking takes a journey there and back, cut or not.',
-    twoJourneys: 'It is two: first to the leader, from there to the others, and all the way back.',
+    twoJourneys: 'Two journeys: to the leader, from there to a majority, and all the way back.',
     price: 'No cut today. Being right still costs {dearerMs} more a payment.',
     otherPrice:
-      'Answering at once had its price too. Answers that contradicted others, with no cable cut: {before.contradictions}.',
+      'The first run, “Always an answer”, had its price too. Its answers that contradicted others, with no cable cut: {before.contradictions}.',
     quicker: 'Your turn: get Asha a right payment in 50 ms or less.',
     toTheLeader: 'Carry her phone to the copy with the flag, then pay. That saves one journey.',
     afterwards:
@@ -153,7 +154,7 @@ export const en = {
     wAndR: 'A payment reads R of the five copies, then writes W. You set both. Cut the south off.',
     threeAndThree: 'W = 3 and R = 3. Asha pays in the south, Ravi in the north.',
     southRefused:
-      'The south has two copies, so Asha is refused. The north has three: Ravi is paid.',
+      'The south has two copies, so Asha is refused. The north has three: Ravi can pay.',
     oneAndFive: 'The same cut and the same taps, with W = 1 and R = 5.',
     whoCanPay: 'Who can pay?',
     everybody: 'Everybody: one copy is enough',
@@ -161,14 +162,14 @@ export const en = {
     nobody: 'Nobody',
     readsFirst: 'To write, yes. But a payment first reads the balance, here from all five.',
     mostNotAll: 'Most is not all. R = 5 asks every copy.',
-    paySouth: 'Your turn: set W and R so that Asha, in the south, is paid.',
+    paySouth: 'Your turn: set W and R so that Asha, in the south, can pay.',
     w: 'W',
     r: 'R',
     twoCopies: 'How many copies can the south reach?',
-    andRight: 'Now find W and R so that Asha is paid and the money is right as well.',
+    andRight: 'Now find W and R so that Asha can pay and the money is right as well.',
     tryAll: 'There are only 25 settings. Let the page try them.',
     afterwards:
-      'I can choose who is refused, or that nobody is. I cannot choose that nobody is and all is right.',
+      'W and R decide who is refused. Low enough to refuse nobody, they let both sides act alone, and the money goes wrong.',
   },
   lock: {
     title: 'R + W > N is not enough',
@@ -184,7 +185,7 @@ export const en = {
     oneWaits: 'One has to wait',
     notWrittenYet: 'Overlap shows what has been written. Neither had written yet.',
     noLock: 'Nobody holds a lock. Each reads ₹600, then writes.',
-    onlyOne: 'Your turn: the same two taps. Change the rule so that only one is paid.',
+    onlyOne: 'Your turn: the same two taps. Change the rule so that only one goes through.',
     oneOrder: 'Under which rule does one leader put all payments in a row?',
     afterwards: 'Sharing a copy lets you see the newest. It makes nobody wait their turn.',
   },
@@ -192,7 +193,7 @@ export const en = {
     title: 'Dead, cut, or half deaf',
     aim: 'From outside all silence sounds alike',
     stops: 'BKC, the leader, stops. A second later Asha pays.',
-    goesOn: 'The other four have a leader again, and Asha is paid.',
+    goesOn: 'The other four have a leader again, and Asha’s payment goes through.',
     deaf: 'Now all machines run, but Nariman Point speaks and cannot hear. Asha pays there.',
     refuses: 'It noticed the silence and refused her: Failed, nothing was paid.',
     mute: 'Turn it round: Nariman Point hears, but nobody hears it. Asha pays there.',
@@ -207,6 +208,8 @@ export const en = {
     twoNoHarm: 'Two do no harm. Stop three, then let her pay.',
     serveBoth: 'Three machines are down. Change the rule so that both are served.',
     otherRule: 'One rule asks nobody before it answers.',
+    atAPrice:
+      'Both are served, by copies that ask nobody. Were the silent three only cut off, they could be spending the same money.',
     afterwards:
       'I cannot tell dead from cut from slow. I can only decide how long to wait, and what to do then.',
   },

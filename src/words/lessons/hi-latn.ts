@@ -144,17 +144,17 @@ export const hiLatn: LessonMessages = {
       'Aaj koi cable nahi kati. Baarah customers ke payments chal rahe hain, aur har copy turant jawab deti hai.',
     atOnce: 'Ek payment mein {write.p50Ms} lagte hain: paas wali copy tak, aur wapas.',
     asksFirst:
-      'Wahi customers, ab “Sahi, warna nahi” ke saath. Yeh pehle baaki copies se poochta hai.',
+      'Wahi customers, ab “Sahi, warna nahi” mein: pehle baaki copies se poochna. Yahan ek cable lagbhag 20 ms leti hai, jaise door ke sheheron mein.',
     howLong: 'Ek payment mein kitna time lagega?',
     asBefore: 'Pehle jitna: kuch toota nahi hai',
     oneJourney: '10 se 50 ms: ek chakkar',
     more: '50 ms se zyada',
     thereAndBack: 'Poochne mein aana-jaana toh lagta hi hai, cut ho ya na ho.',
     twoJourneys:
-      'Chakkar do hain: pehle leader tak, wahan se baaki copies tak, phir poora raasta wapas.',
+      'Chakkar do hain: pehle leader tak, wahan se majority tak, phir poora raasta wapas.',
     price: 'Aaj koi cut nahi. Phir bhi sahi hone ki keemat: har payment par {dearerMs} zyada.',
     otherPrice:
-      'Turant jawab ki bhi keemat thi. Bina kisi cut ke, conflict wale jawab: {before.contradictions}.',
+      'Pehle run, “Jawab zaroor”, ki bhi keemat thi. Usmein bina kisi cut ke, conflict wale jawab: {before.contradictions}.',
     quicker: 'Aapki baari: Asha ka sahi payment 50 ms ke andar karwaiye.',
     toTheLeader:
       'Phone ko jhande wali copy ke paas le jaiye, phir pay kijiye. Ek chakkar bach jayega.',
@@ -183,7 +183,7 @@ export const hiLatn: LessonMessages = {
     andRight: 'Ab aise W aur R dhoondhiye ki Asha ka payment bhi ho, aur hisaab bhi sahi rahe.',
     tryAll: 'Kul 25 hi settings hain. Page se sab try karwaiye.',
     afterwards:
-      'Kisko mana ho, ya kisi ko nahi: yeh chuna ja sakta hai. Kisi ko mana na ho aur sab sahi rahe: yeh nahi.',
+      'W aur R tay karte hain ki kisko mana hoga. Itne kam ki kisi ko nahi, toh dono sides akele chalengi, aur hisaab bigdega.',
   },
   lock: {
     title: 'R + W > N kaafi nahi',
@@ -224,6 +224,8 @@ export const hiLatn: LessonMessages = {
     twoNoHarm: 'Do se kuch nahi bigadta. Teen band kijiye, phir Asha ka payment.',
     serveBoth: 'Teen machines band hain. Rule badaliye, taaki dono ka payment ho.',
     otherRule: 'Ek rule jawab se pehle kisi se nahi poochta.',
+    atAPrice:
+      'Dono ka payment hua, bina kisi se pooche. Chup teen machines sirf kati hoti, toh wahi paisa wahan bhi kharch ho sakta tha.',
     afterwards:
       'Band, kata ya slow: bahar se pata nahi chalta. Bas yeh tay ho sakta hai ki kitna rukna hai, aur phir kya karna hai.',
   },

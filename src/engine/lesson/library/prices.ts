@@ -30,7 +30,7 @@ export const sunny: Lesson = {
             ],
             reply: 'twoJourneys',
           },
-          { say: 'more', if: [['write.p50Ms', '>=', 51]], why: 'thereAndBack' },
+          { say: 'more', if: [['write.p50Ms', '>=', 51]], why: 'twoJourneys' },
         ],
       },
     },

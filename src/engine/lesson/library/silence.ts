@@ -72,7 +72,12 @@ export const down: Lesson = {
       },
       acts: [at(0, pays('asha', 100)), at(200, pays('ravi', 300))],
       plays: ms(500),
-      exercise: { goal: [paid('asha'), paid('ravi')], may: ['rule'], hint: 'otherRule' },
+      exercise: {
+        goal: [paid('asha'), paid('ravi')],
+        may: ['rule'],
+        hint: 'otherRule',
+        notes: [{ if: [paid('asha'), paid('ravi')], say: 'atAPrice' }],
+      },
     },
     { say: 'afterwards' },
   ],

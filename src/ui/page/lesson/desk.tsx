@@ -71,7 +71,7 @@ export function Desk({ tongue: { words, says: all }, progress }: StepProps) {
           sees === null ? says.refuses : words.outcome.sees({ sees }),
         )}
       <div aria-live="polite" aria-atomic="true">
-        <div className="lesson-worlds">
+        <div className="lesson-worlds" hidden={!desk}>
           {[says.pays(payer), says.paysNot(payer)].map((name, index) => {
             const world = worlds?.[index];
             return (
@@ -92,7 +92,7 @@ export function Desk({ tongue: { words, says: all }, progress }: StepProps) {
           })}
         </div>
         <p className="lesson-seeds">
-          {says.tried({ n: progress.tried.length, of: judged.length })}{' '}
+          {desk ? says.tried({ n: progress.tried.length, of: judged.length }) : all.bet.marking}{' '}
           {isOver && !judged.some((one) => one.worlds.every(isSound)) && <b>{says.none}</b>}
         </p>
       </div>

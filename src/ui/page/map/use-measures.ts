@@ -55,9 +55,18 @@ export function useMeasures(map: RefObject<HTMLElement | null>, beat: Beat | nul
     const observer = new ResizeObserver(measure);
     observer.observe(area);
     // Cards move when what stands above or below them grows.
-    for (const part of stage.querySelectorAll('.phone, .caption, .board, .system-place'))
-      observer.observe(part);
-    return () => observer.disconnect();
+    const watch = (): void => {
+      for (const part of stage.querySelectorAll('.phone, .caption, .lesson, .board, .system-place'))
+        observer.observe(part);
+    };
+    watch();
+    // A lesson takes the caption's place later.
+    const column = new MutationObserver(watch);
+    for (const side of stage.querySelectorAll('.side')) column.observe(side, { childList: true });
+    return () => {
+      observer.disconnect();
+      column.disconnect();
+    };
   }, [map, beat]);
   return measures;
 }
