@@ -34,6 +34,7 @@ export interface Theatre {
   /** The one opened first of those that are left. */
   readonly breakOldest: () => void;
   readonly workersOpened: () => number;
+  readonly workersLeft: () => number;
 }
 
 export interface TheatreOptions {
@@ -44,6 +45,8 @@ export interface TheatreOptions {
   readonly languages?: readonly string[];
   readonly embedded?: boolean;
   readonly frameMs?: number;
+  /** Without it no rule is foreseen. */
+  readonly device?: AppPorts['device'];
   /** As over a slow line; at hand by default. */
   readonly workshop?: AppPorts['workshop'];
   /** Frames after which the page hears what a run beside its own has to say; 0 = in the same. */
@@ -132,6 +135,7 @@ export function openTheatre(options: TheatreOptions = {}): Theatre {
     },
     reducedMotion: options.reducedMotion ?? false,
     ...(options.languages && { languages: options.languages }),
+    ...(options.device && { device: options.device }),
     embedded: options.embedded ?? false,
     workshop: options.workshop ?? { now: () => workshop, load: () => Promise.resolve(workshop) },
   };
@@ -171,5 +175,6 @@ export function openTheatre(options: TheatreOptions = {}): Theatre {
     breakLine: () => open.at(-1)?.(),
     breakOldest: () => open[0]?.(),
     workersOpened: () => opened,
+    workersLeft: () => open.length,
   };
 }

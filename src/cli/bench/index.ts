@@ -9,11 +9,13 @@ import { crowdedCost, eventCost, observationCost, simulatedRate, swarmRate } fro
 import { frameTimes } from './frames.ts';
 import { handOverCost } from './hand-over.ts';
 import { firstLoad } from './load.ts';
+import { pageMemory } from './memory.ts';
 import { queueCost } from './queue.ts';
 import { GOALS, notMeasured } from './rows.ts';
 import { listsCost } from './lists.ts';
 import type { Row, RowName } from './rows.ts';
 import { seekTimes } from './seek.ts';
+import { ruleWait } from './wait.ts';
 
 const MEASURES: Partial<Record<RowName, (root: string) => Row | Promise<Row>>> = {
   P1: eventCost,
@@ -28,7 +30,9 @@ const MEASURES: Partial<Record<RowName, (root: string) => Row | Promise<Row>>> =
   P10: swarmRate,
   P11: offlineCost,
   P12: crowdedCost,
+  P13: ruleWait,
   P15: listsCost,
+  P16: pageMemory,
 };
 const NAMES = Object.keys(GOALS) as RowName[];
 

@@ -33,7 +33,9 @@ export const GOALS = {
   P10: goal('random 60 s runs, checked', 'runs a second a core', 10, 160, 'more'),
   P11: goal('offline linearizability', 'of a plain search', 0.1, 0.03, 'less'),
   P12: goal('a message among 31 replicas', 'of one among 5', 3, 2, 'less'),
+  P13: goal('another rule at 60 s of india with 200 customers', 'ms', 1500, 100, 'less'),
   P15: goal('100,000 transactions on lists, from the file to the verdict', 's', 10, 2, 'less'),
+  P16: goal('the page after ten minutes of india with 200 customers', 'MB', 300, 150, 'less'),
 } as const;
 
 export type RowName = keyof typeof GOALS;

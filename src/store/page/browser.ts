@@ -63,6 +63,7 @@ export function createBrowserApp(): App {
       .getEntriesByType('navigation')
       .some((entry) => 'type' in entry && entry.type === 'reload'),
     workshop,
+    device: navigator,
     embedded: asked.has('embed'),
     ...(asked.has('lab') && { panel: 'laboratory' }),
     ...(asked.has('learn') && { panel: 'learn' }),

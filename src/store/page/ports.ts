@@ -1,5 +1,6 @@
 /** What the application needs of the world around it. */
 import type { OpenLine } from '../../worker/run/line.ts';
+import type { Device } from '../beside/thrift.ts';
 import type { Late } from './late.ts';
 import type { Storage } from '../state/storage.ts';
 import type { State } from '../state/state.ts';
@@ -29,5 +30,7 @@ export interface AppPorts {
   readonly embedded: boolean;
   /** The address names a panel: the page begins with it, in free play. */
   readonly panel?: State['panel'];
+  /** What the browser tells of the device; without it nothing is simulated before it is asked for. */
+  readonly device?: Device;
   readonly workshop: Late<Workshop>;
 }

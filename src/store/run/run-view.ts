@@ -3,7 +3,7 @@
  * session drives one through time; each run beside that follows with another.
  */
 import { EngineClient } from '../../worker/run/client.ts';
-import type { Heard } from '../../worker/run/client.ts';
+import type { Heard } from '../../worker/run/heard.ts';
 import type { OpenLine } from '../../worker/run/line.ts';
 import type { Micros } from '../../engine/index.ts';
 import type { Frame } from '../../worker/run/frame.ts';
@@ -21,7 +21,8 @@ export interface ViewPorts extends Pick<
 }
 
 export class RunView {
-  readonly client: EngineClient;
+  /** Another takes its place where that one has foreseen the run. */
+  client: EngineClient;
   readonly frames = new Frames();
   /** Null while what lies ahead is not known. */
   outlook: Outlook | null = null;

@@ -41,6 +41,8 @@ export class Session {
   private readonly deeds = new Deeds();
   /** Who hears what a study has found: the time machine, once there is one. */
   onFound: ((found: Found) => void) | null = null;
+  /** Gives a client that has foreseen this run and has relieved the one on screen; null: there is none. */
+  foreseen: ((shown: EngineClient, tape: Tape) => EngineClient | null) | null = null;
 
   /** `fresh` is shown when a run fails that has none before it. */
   constructor(store: StoreApi<State>, openLine: OpenLine, reports: Reports, fresh: Tape) {
@@ -118,10 +120,13 @@ export class Session {
     this.hopGate = null;
     this.deeds.forget();
     this.pacing.stopWaiting();
-    this.rewindMs = rewindMs;
     this.reports.onLoad();
-    this.client.load(tape);
-    this.commit({ rewinding: rewindMs > 0, replaying: blank && !this.frame ? 'blank' : null });
+    const foreseen = this.foreseen?.(this.client, tape);
+    if (foreseen) this.view.client = foreseen;
+    else this.client.load(tape);
+    // What is there already is not held back.
+    this.rewindMs = foreseen ? 0 : rewindMs;
+    this.commit({ rewinding: this.rewindMs > 0, replaying: blank && !this.frame ? 'blank' : null });
   }
 
   /** The run on screen failed: back to one that did not, once each, or nothing can be shown. */

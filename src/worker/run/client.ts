@@ -3,45 +3,22 @@
  * worker dies or stays silent for two seconds of visible time, starts another with the same tape.
  */
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
-import type { Branch, Feed, Inspection, Slice } from './slice-types.ts';
+import type { Branch } from './slice-types.ts';
 import { AHEAD } from './advance.ts';
 import { FeedReceiver } from './feed-news.ts';
 import { decodeFrame } from './frame.ts';
-import type { Frame } from './frame.ts';
+import type { Heard } from './heard.ts';
 import type { Line, OpenLine } from './line.ts';
 import { lookingAt } from './looked.ts';
-import type {
-  Acted,
-  Failure,
-  Found,
-  FromWorker,
+import type { FromWorker,
   Hand,
-  Outlook,
   Study,
   Tape,
   ToWorker,
 } from './messages.ts';
+import { UNDERSTUDY } from './messages.ts';
 import { SliceReceiver } from './slice-news.ts';
 import { Understudy } from './understudy.ts';
-
-export interface Heard {
-  readonly onLoaded: (scenario: Scenario) => void;
-  readonly onFrame: (frame: Frame, outlook: Outlook, settled: boolean) => void;
-  readonly onSlice: (slice: Slice) => void;
-  readonly onFeed: (feed: Feed) => void;
-  readonly onInside: (inside: Inspection) => void;
-  readonly onActed: (acted: Acted) => void;
-  /** The moment that is sought is not simulated yet, only so far. */
-  readonly onReached: (time: Micros) => void;
-  /** What a study of the run on screen has found. */
-  readonly onFound: (found: Found) => void;
-  /** A silent or dead worker was replaced by another. */
-  readonly onReplaced: () => void;
-  /** The run on screen cannot be simulated, or not any further; or what it needs did not come. */
-  readonly onRunFailed: (detail: string, why: Failure) => void;
-  /** There are no workers here, or they keep dying. */
-  readonly onTrouble: (kind: 'noWorker' | 'crashed', detail: string) => void;
-}
 
 const SILENCE_MS = 2000;
 /** For a worker that waits for the wire: until its first word, or while it fetches. */
@@ -60,17 +37,18 @@ interface Hosted {
   /** New for each load, so that answers about a run already replaced are not heard. */
   readonly runId: number;
   tape: Tape;
-  slices: SliceReceiver;
   /** A moment of it has been on screen, whole. */
   shown: boolean;
 }
 
 export class EngineClient {
   private readonly openLine: OpenLine;
-  private readonly heard: Heard;
+  private heard: Heard;
   private current: Hosted | null = null;
   /** The run on screen while the current one is on its way: it rests, to be had again at once. */
   private before: Hosted | null = null;
+  /** The same, where another client hosts it. */
+  private elsewhere: Tape | null = null;
   private line: Line | null = null;
   private runs = 0;
   private question = 0;
@@ -83,6 +61,8 @@ export class EngineClient {
   /** Visible time on this line with the run on screen: the way there proves nothing. */
   private shownMs = 0;
   private spare: Float64Array | null = null;
+  /** Hears every slice, also of a run that is gone: each is news against the one before, or whole. */
+  private readonly slices = new SliceReceiver();
   private feed = new FeedReceiver();
   /** What is not answered yet of the run on screen: another worker is asked again. */
   private readonly studies = new Map<Study['kind'], Study>();
@@ -93,9 +73,9 @@ export class EngineClient {
 
   /** The moment asked for last: there the run on screen stands, or it is on its way there. */
   private wanted: Micros = 0;
-  /** Another worker would take so long to come where this one is. */
-  private wayMs = 0;
-  private readonly understudied: boolean;
+  /** Another worker would take so long to come where this one is; wall milliseconds. */
+  wayMs = 0;
+  private understudied: boolean;
   private understudy: Understudy | null = null;
   /** How many came since the last worker: where memory is too short for two, they die. */
   private understudies = 0;
@@ -114,7 +94,7 @@ export class EngineClient {
 
   /** The run that the screen still shows; null when it is the current one, or none. */
   get tapeBefore(): Tape | null {
-    return this.before?.tape ?? null;
+    return this.before?.tape ?? this.elsewhere;
   }
 
   private get runId(): number {
@@ -144,7 +124,7 @@ export class EngineClient {
       // Somebody changed his mind before the other run was there.
       this.post({ type: 'drop', runId: this.runId });
       this.before = null;
-      this.present({ ...before, slices: new SliceReceiver() }, 'resume');
+      this.present(before, { type: 'resume', runId: before.runId });
       return;
     }
     // An act that is lost with its answer must not be in a run that comes back.
@@ -152,6 +132,29 @@ export class EngineClient {
     if (current) this.post({ type: kept ? 'rest' : 'drop', runId: current.runId });
     if (kept) this.before = current;
     this.send(tape);
+  }
+
+  /** Another tape of the run: what is simulated and told of it stays, as far as hands did the same. */
+  retape(tape: Tape): void {
+    this.send(tape, this.runId);
+  }
+
+  /** From now on the worker simulates only what frames need, and nothing ahead. */
+  rest(): void {
+    this.post({ type: 'rest', runId: this.runId });
+  }
+
+  /** Takes the place of `other`, with this tape of the run; `other` rests, and is heard as this one was. */
+  relieve(other: EngineClient, tape: Tape): void {
+    [this.heard, other.heard] = [other.heard, this.heard];
+    [this.understudied, other.understudied] = [other.understudied, this.understudied];
+    [this.watching, other.watching] = [other.watching, this.watching];
+    this.looked = other.looked;
+    this.elsewhere = other.tapeBefore ?? other.tape;
+    this.studies.clear();
+    this.retape(tape);
+    other.dismiss();
+    other.rest();
   }
 
   /**
@@ -286,20 +289,20 @@ export class EngineClient {
     this.post({ type: 'inspect', runId: this.runId, open });
   }
 
-  private send(tape: Tape): void {
-    this.present({ runId: ++this.runs, tape, slices: new SliceReceiver(), shown: false }, 'load');
+  private send(tape: Tape, from = UNDERSTUDY): void {
+    const runId = ++this.runs;
+    this.present({ runId, tape, shown: false }, { type: 'load', runId, tape, from });
   }
 
-  private present(hosted: Hosted, how: 'load' | 'resume'): void {
-    const { runId, tape } = hosted;
+  private present(hosted: Hosted, message: ToWorker): void {
     this.current = hosted;
-    this.wanted = tape.playhead;
+    this.wanted = hosted.tape.playhead;
     this.wayMs = 0;
     this.answered = this.question;
     this.frameAsked = false;
     this.loading = true;
     this.silentMs = 0;
-    this.post(how === 'load' ? { type: how, runId, tape } : { type: how, runId });
+    this.post(message);
     if (this.looked) this.lookAt(this.looked);
     if (this.watching.feed) this.postWatch(true);
     if (this.watching.inside) this.postInspect(true);
@@ -326,6 +329,7 @@ export class EngineClient {
     this.silentMs = 0;
     // Also when it fetches for a run replaced since: the next waits behind that.
     this.onWire = message.type === 'fetching';
+    const slice = message.type === 'frame' && message.slice && this.slices.unpack(message.slice);
     const { current } = this;
     if (!current || message.runId !== current.runId) return;
     switch (message.type) {
@@ -335,7 +339,9 @@ export class EngineClient {
         return;
       case 'frame':
         // Of a run that came back: asked before it went.
-        if (!this.loading) this.hearFrame(current, message);
+        if (this.loading) return;
+        if (slice) this.heard.onSlice(slice);
+        this.hearFrame(current, message);
         return;
       case 'reached':
         this.frameAsked = false;
@@ -370,15 +376,15 @@ export class EngineClient {
     const caughtUp = message.outlook.until >= frame.time + AHEAD;
     if (caughtUp || this.shownMs >= SOUND_MS) this.restarts = 0;
     this.spare = message.block;
-    const { tape, slices } = current;
+    const { tape } = current;
     const frontier = Math.max(tape.frontier, frame.time);
     current.tape = { ...tape, playhead: frame.time, frontier };
     current.shown ||= message.settled;
+    if (current.shown) this.elsewhere = null;
     if (this.before && current.shown) {
       this.post({ type: 'drop', runId: this.before.runId });
       this.before = null;
     }
-    if (message.slice) this.heard.onSlice(slices.unpack(message.slice));
     // What was on its way when the panel closed is of no use any more.
     if (message.feed && this.watching.feed) this.heard.onFeed(this.feed.unpack(message.feed));
     if (message.inside && this.watching.inside) this.heard.onInside(message.inside);

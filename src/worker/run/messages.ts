@@ -40,8 +40,11 @@ export type Hand = Intervention extends infer I
   : never;
 
 export type ToWorker =
-  /** Starts hosting, or replaces what this id hosted. */
-  | { readonly type: 'load'; readonly runId: RunId; readonly tape: Tape }
+  /**
+   * Starts hosting, or replaces what this id hosted. The run `from`, by default the understudy's, ends; what
+   * was simulated and told of it stays where it is the same.
+   */
+  | { readonly type: 'load'; readonly runId: RunId; readonly tape: Tape; readonly from?: RunId }
   /**
    * Asks for the frame at `time`, or the latest before it where the run is not simulated so far;
    * `sought`: for this very one, and until it can be had only how far the way has led. `spare` is a

@@ -71,7 +71,7 @@ export class RunHost {
   private readonly horizon = new Horizon();
   private readonly feed = new Look((simulation) => simulation.chronicle);
   private readonly inside = new Look(takeInspection);
-  private readonly slices = new SliceTurns();
+  private slices = new SliceTurns();
   /** What the page looks at, where it is not what the scenario says. */
   private looked: Scenario['shown'] | null = null;
 
@@ -269,15 +269,10 @@ export class RunHost {
     if (interventions.some(needsWhole)) this.makeWhole();
     const same = Math.min(now, sameUntil(this.run.interventions, interventions));
     this.fork(now, same);
-    const known = [this.shown, this.scout].filter((simulation) => simulation.now <= same);
-    const from = known.reduce(
-      (latest, one) => (one.now > latest.now ? one : latest),
-      this.keyframes.before(same),
-    );
     this.run = { ...this.run, interventions: [...interventions] };
     this.undone = [];
     this.keyframes.dropAfter(same);
-    this.goOn(from.clone(), now);
+    this.goOn(this.latest(same).clone(), now);
     return { refusal: null, tape: this.tape };
   }
 
@@ -292,11 +287,25 @@ export class RunHost {
     const same = sameUntil(this.run.interventions, tape.run.interventions);
     this.run = tape.run;
     this.keyframes.dropAfter(same);
-    const known = this.scout.now > same ? this.keyframes.before(same) : this.scout;
-    this.goOn(known.clone(), tape.playhead);
+    if (this.scout.now > same) this.goOn(this.latest(same).clone(), tape.playhead);
+    else this.restartHorizon();
+    this.playhead = this.begunAt = tape.playhead;
     this.branches = tape.branches;
     this.undone = tape.undone;
     this.frontier = tape.frontier;
+    // Whoever hears of it now has been told nothing, and asked for nothing.
+    this.slices = new SliceTurns();
+    this.looked = null;
+    this.watch(false);
+    this.inspect(false);
+  }
+
+  /** The latest copy of the run at or before `time`, not to be run: clone it. */
+  private latest(time: Micros): Simulation {
+    return [this.shown, this.scout].reduce(
+      (latest, one) => (one.now <= time && one.now > latest.now ? one : latest),
+      this.keyframes.before(time),
+    );
   }
 
   /** A run that began with less than the whole engine is simulated anew with all of it: it comes out alike. */

@@ -96,10 +96,8 @@ function learn(
   });
 }
 
-/** What an understudy, if this was one, has simulated of this very run is not simulated again. */
-function hostOf(tape: Tape, hosts: Map<RunId, RunHost>, ports: ServePorts): RunHost {
-  const known = hosts.get(UNDERSTUDY);
-  hosts.delete(UNDERSTUDY);
+/** What is known of this very run is not simulated again. */
+function hostOf(tape: Tape, known: RunHost | undefined, ports: ServePorts): RunHost {
   if (!known?.plays(tape.run)) return new RunHost(tape, ports);
   known.take(tape);
   return known;
@@ -150,11 +148,17 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
   };
 
   /** From here on the page hears of this run, from the beginning. */
-  const present = (runId: RunId, host: RunHost): void => {
+  const present = (runId: RunId, host: RunHost, slices = new SliceSender()): void => {
     hosts.set(runId, host);
     resting.delete(runId);
-    senders.set(runId, { slices: new SliceSender(), feed: new FeedSender() });
+    senders.set(runId, { slices, feed: new FeedSender() });
     ports.post({ type: 'loaded', runId, scenario: host.scenario }, []);
+  };
+
+  const load = ({ runId, tape, from = UNDERSTUDY }: ToWorker & { type: 'load' }): void => {
+    const [known, told] = [hosts.get(from), senders.get(from)];
+    drop(from);
+    present(runId, hostOf(tape, known, ports), told?.slices);
   };
 
   const answer = (host: RunHost, message: ToWorker): void => {
@@ -203,7 +207,7 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
     const { runId } = message;
     attempt(runId, () => {
       if (message.type === 'drop') drop(runId);
-      else if (message.type === 'load') present(runId, hostOf(message.tape, hosts, ports));
+      else if (message.type === 'load') load(message);
       const host = hosts.get(runId);
       if (host) answer(host, message);
     });

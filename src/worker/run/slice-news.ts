@@ -76,7 +76,7 @@ export class SliceSender {
   }
 }
 
-/** The page's end; starts over with each run. */
+/** The page's end. A new sender tells everything, so nothing of another run is left. */
 export class SliceReceiver {
   private lists = EMPTY;
 

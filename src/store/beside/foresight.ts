@@ -1,0 +1,179 @@
+/**
+ * The run under the other rule, simulated in a worker of its own before anybody asks for it. It follows the
+ * playhead; when hands go on, what it had simulated beyond their moment is thrown away. When the rule is chosen
+ * its client and the one on screen change places, so the rule that was left is foreseen in turn.
+ */
+import type { StoreApi } from 'zustand/vanilla';
+import { MODES, isSameButHands, isSameRun, resolveScenario } from '../../engine/index.ts';
+import type { Micros, Run } from '../../engine/index.ts';
+import { EngineClient } from '../../worker/run/client.ts';
+import type { Heard } from '../../worker/run/heard.ts';
+import type { OpenLine } from '../../worker/run/line.ts';
+import type { Tape } from '../../worker/run/messages.ts';
+import { ruleNow } from '../run/main-service.ts';
+import type { Session } from '../run/session.ts';
+import { switched } from '../run/tuning.ts';
+import type { State } from '../state/state.ts';
+import { Thrift } from './thrift.ts';
+import type { Device } from './thrift.ts';
+
+/** A run that is simulated sooner than this is not worth a worker. */
+const WORTH_MS = 200;
+/** Hands are taken to rest so long after their last act has been shown. */
+const REST_MS = 300;
+/** A run that plays is followed at this distance, in screen time. */
+const FOLLOW_MS = 300;
+/** The page is told the history in parts of this length: all at once would hold up its frames. */
+const PART: Micros = 5_000_000;
+/** So many turns of the worker for each animation frame: a hidden tab has none. */
+const TURNS = 4;
+
+const ignore = (): void => undefined;
+
+/** The runs that the rule row leads to, the likeliest first. */
+function alternatives(state: State): readonly Run[] {
+  const { run, parked, scenario } = state;
+  return MODES.filter((mode) => mode !== ruleNow(state))
+    .map((mode) => switched(run, mode, parked, scenario.shown).run)
+    .filter((other) => resolveScenario(other).ok);
+}
+
+/** Whether the rule row is there to be pressed. Runs side by side need the processors themselves. */
+const mayChoose = ({ beat, lock, lanes, trouble, embedded, changes }: State): boolean =>
+  beat === null &&
+  lock === 'none' &&
+  lanes.length === 0 &&
+  trouble === null &&
+  // In somebody else's page nobody may have asked for this one.
+  (!embedded || changes.done.length > 0);
+
+export class Foresight {
+  private readonly store: StoreApi<State>;
+  private readonly session: Session;
+  private readonly openLine: OpenLine;
+  private readonly thrift: Thrift;
+  private client: EngineClient | null = null;
+  /** The run on screen whose alternative was chosen last. */
+  private aimedAt: Run | null = null;
+  /** Its worker died or its run failed: not again for this system. */
+  private failed: Run | null = null;
+  /** The moment of the last frame, and whether all of it was told. */
+  private told = { time: 0, settled: false };
+  /** The frame asked for last was the playhead's. */
+  private isNear = false;
+  private restMs = 0;
+  private sinceCaughtUpMs = 0;
+  private turns = 0;
+
+  private readonly heard: Heard = {
+    onFrame: ({ time }, _, settled) => {
+      this.told = { time, settled };
+      if (this.isNear) this.sinceCaughtUpMs = 0;
+    },
+    onReached: () => this.goOn(),
+    onReplaced: () => this.fail(),
+    onRunFailed: () => this.fail(),
+    onTrouble: () => this.fail(),
+    onLoaded: ignore,
+    onSlice: ignore,
+    onFeed: ignore,
+    onInside: ignore,
+    onActed: ignore,
+    onFound: ignore,
+  };
+
+  constructor(store: StoreApi<State>, session: Session, openLine: OpenLine, device: Device) {
+    this.store = store;
+    this.session = session;
+    this.openLine = openLine;
+    this.thrift = new Thrift(device);
+    session.foreseen = (shown, tape) => this.trade(shown, tape);
+  }
+
+  /** Screen time passed. */
+  tick(elapsedMs: number): void {
+    const { session, thrift } = this;
+    const state = this.store.getState();
+    thrift.frame(elapsedMs);
+    this.client?.watch(elapsedMs);
+    this.restMs = session.busy ? 0 : this.restMs + elapsedMs;
+    this.sinceCaughtUpMs += elapsedMs;
+    this.turns = 0;
+    if (thrift.saving || !mayChoose(state)) this.close();
+    else if (this.restMs >= REST_MS) {
+      if (state.run !== this.aimedAt) this.aim(state);
+      const waits = state.playing && this.sinceCaughtUpMs < FOLLOW_MS;
+      this.turns = thrift.strained || waits ? 0 : TURNS;
+      this.goOn();
+    }
+  }
+
+  close(): void {
+    this.client?.close();
+    this.client = null;
+    this.aimedAt = null;
+  }
+
+  /** The run on screen is another, or hands have acted in it. */
+  private aim(state: State): void {
+    const { client, failed, session } = this;
+    const hosted = client?.tape?.run;
+    const isGivenUp = failed !== null && isSameButHands(failed, state.run);
+    if (!hosted && (isGivenUp || this.thrift.strained || session.client.wayMs < WORTH_MS)) return;
+    const runs = alternatives(state);
+    const kept = hosted && runs.find((run) => isSameButHands(run, hosted));
+    if (client && kept) {
+      if (!isSameRun(kept, hosted)) this.follow(client, kept, 'retape');
+    } else if (hosted) {
+      // The next frame decides whether the new run is worth another.
+      this.close();
+      return;
+    } else if (runs[0]) {
+      this.told = { time: 0, settled: false };
+      this.client = new EngineClient(this.openLine, this.heard);
+      this.follow(this.client, runs[0], 'load');
+    }
+    this.aimedAt = state.run;
+  }
+
+  private follow(client: EngineClient, run: Run, how: 'load' | 'retape'): void {
+    this.told = { ...this.told, settled: false };
+    client[how]({ run, playhead: 0, frontier: 0, branches: [], undone: [] });
+    client.rest();
+  }
+
+  /** The worker's next turn on the way to the playhead. */
+  private goOn(): void {
+    const { client, told } = this;
+    const { playhead } = this.session;
+    if (this.turns === 0 || (told.settled && told.time === playhead)) return;
+    const time = Math.min(playhead, told.time + PART);
+    if (client?.ask(time, true) !== true) return;
+    this.turns--;
+    this.isNear = time === playhead;
+  }
+
+  private trade(shown: EngineClient, tape: Tape): EngineClient | null {
+    const { client } = this;
+    const [hosted, left] = [client?.tape, shown.tape];
+    this.turns = 0;
+    if (!client || !hosted || !left || !isSameButHands(hosted.run, tape.run)) return null;
+    client.relieve(shown, tape);
+    this.client = shown;
+    this.aimedAt = null;
+    this.told = { time: left.playhead, settled: false };
+    return client;
+  }
+
+  private fail(): void {
+    this.failed = this.store.getState().run;
+    this.close();
+  }
+}
+
+/** Undefined where nothing is known of the device. */
+export const foresee = (
+  store: StoreApi<State>,
+  session: Session,
+  { openLine, device }: { readonly openLine: OpenLine; readonly device?: Device },
+): Foresight | undefined => device && new Foresight(store, session, openLine, device);

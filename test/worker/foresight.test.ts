@@ -1,0 +1,186 @@
+/** The other rule is simulated before it is asked for: the very run, and only where that costs nobody anything. */
+import { describe, expect, test } from 'vitest';
+import { createSimulation } from '../../src/engine/index.ts';
+import type { Mode, Run, Simulation } from '../../src/engine/index.ts';
+import { encodeLink } from '../../src/share/link.ts';
+import type { Device } from '../../src/store/beside/thrift.ts';
+import type { State } from '../../src/store/state/state.ts';
+import { takeSlice } from '../../src/worker/run/slice.ts';
+import { ms, runOf } from '../engine/runs.ts';
+import { openTheatre } from './theatre.ts';
+import type { TheatreOptions } from './theatre.ts';
+
+const AT = ms(6000);
+const RUN = runOf({ scenario: 'mumbai', mode: 'cp', settings: [{ path: 'crowd.size', value: 4 }] });
+const ISLAND = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
+const LAPTOP: Device = { hardwareConcurrency: 2 };
+/** By this clock the run is worth foreseeing, and too short for an understudy. */
+const LOOK_MS = 0.2;
+
+const onBattery = (battery: { charging: boolean; level: number }): Device => ({
+  ...LAPTOP,
+  getBattery: () => Promise.resolve(battery),
+});
+
+const isShown = ({ replaying, rewinding, slice, playhead }: State): boolean =>
+  replaying === null && !rewinding && slice.time === playhead;
+
+function openAtRest(options: TheatreOptions = {}, playhead = AT) {
+  const link = encodeLink({ run: RUN, playhead });
+  /** The rule of each run that was begun at time 0. */
+  const begun: (Mode | undefined)[] = [];
+  const theatre = openTheatre({
+    fragment: link.ok ? link.value : '',
+    device: LAPTOP,
+    lookMs: LOOK_MS,
+    createSimulation: (run) => {
+      begun.push(run.mode);
+      return createSimulation(run);
+    },
+    ...options,
+  });
+  const rest = (frames = 100, elapsedMs?: number): void => {
+    for (let i = 0; i < frames; i++) theatre.frame(elapsedMs);
+  };
+  /** Screen time from the press to the new picture. */
+  const choose = (mode: Mode): number => {
+    const before = theatre.state().slice.traceHash;
+    theatre.app.actions.setMode(mode);
+    return theatre.until((state) => isShown(state) && state.slice.traceHash !== before);
+  };
+  theatre.until((state) => isShown(state) && state.playhead === playhead);
+  return { ...theatre, begun, rest, choose };
+}
+
+function alone(run: Run, time: number): Simulation {
+  const simulation = createSimulation(run);
+  simulation.runUntil(time);
+  return simulation;
+}
+
+/** All that the page knows of the moment is what a simulation by itself gives. */
+function expectExact({ run, playhead, slice }: State): void {
+  expect(slice).toEqual(takeSlice(alone(run, playhead), run));
+}
+
+describe('a foreseen rule', () => {
+  test('is there in the next frame, and the page is as if it had waited', () => {
+    const [foreseeing, waiting] = [openAtRest(), openAtRest({ device: { hardwareConcurrency: 1 } })];
+    for (const theatre of [foreseeing, waiting]) theatre.rest();
+    expect(foreseeing.begun).toEqual(['cp', 'ap']);
+    expect(waiting.begun).toEqual(['cp']);
+    expect(foreseeing.choose('ap')).toBeLessThanOrEqual(32);
+    expect(waiting.choose('ap')).toBeGreaterThan(300);
+    expect(foreseeing.state()).toEqual(waiting.state());
+    expect(foreseeing.state().branches).toMatchObject([{ run: RUN, leftAt: AT }]);
+    expectExact(foreseeing.state());
+    expect(foreseeing.begun).toEqual(['cp', 'ap']);
+  });
+
+  test('has its whole past to look at, and undo leads back at once', () => {
+    const { app, state, until, rest, choose, begun } = openAtRest();
+    rest();
+    choose('ap');
+    for (const time of [ms(1500), AT]) {
+      app.actions.look(time);
+      until((now) => isShown(now) && now.playhead === time);
+      expectExact(state());
+    }
+    app.actions.undo();
+    expect(until(({ scenario }) => scenario.services['main']?.mode === 'cp')).toBeLessThanOrEqual(32);
+    expectExact(state());
+    expect(begun).toEqual(['cp', 'ap']);
+  });
+
+  test('is kept up while the run plays', () => {
+    const { app, state, until, choose, begun } = openAtRest();
+    app.actions.setSpeed(1);
+    app.actions.play(true);
+    until(({ playhead }) => playhead > AT + ms(2500));
+    app.actions.play(false);
+    until(isShown);
+    expect(choose('ap')).toBeLessThanOrEqual(48);
+    expectExact(state());
+    expect(begun).toEqual(['cp', 'ap']);
+  });
+
+  test.each([0, 100])('forgets what a hand in its past made untrue, chosen %i frames later', (frames) => {
+    const { app, state, until, rest, choose, begun } = openAtRest();
+    rest();
+    app.actions.look(ms(3000));
+    until(isShown);
+    app.actions.cut(ISLAND);
+    until((now) => isShown(now) && now.run.interventions.length === 1);
+    app.actions.look(AT);
+    until(isShown);
+    rest(frames);
+    choose('ap');
+    expectExact(state());
+    expect(state().slice.traceHash).not.toBe(alone({ ...RUN, mode: 'ap' }, AT).traceHash());
+    expect(begun).toEqual(['cp', 'ap']);
+  });
+
+  test('goes with its worker when the system is another', () => {
+    const { app, state, rest, choose, begun, workersLeft } = openAtRest();
+    rest();
+    expect(workersLeft()).toBe(2);
+    app.actions.anotherSeed();
+    rest(150);
+    expect(workersLeft()).toBe(2);
+    choose('ap');
+    expect(state().run.seed).toBe(RUN.seed + 1);
+    expectExact(state());
+    expect(begun).toEqual(['cp', 'ap', 'cp', 'ap']);
+  });
+
+  test('that is not ready leaves the picture standing, tells how far it is, and can be cancelled', () => {
+    const { app, state, until, begun } = openAtRest({ mailsPerFrame: 2 });
+    until(() => begun.length === 2, 2000);
+    const { slice } = state();
+    app.actions.setMode('ap');
+    until(({ replaying, reached }) => replaying === 'slow' && reached > 0);
+    expect(state().slice).toBe(slice);
+    app.actions.giveUp();
+    until(isShown);
+    expect(state().run).toEqual(RUN);
+    expectExact(state());
+    expect(begun).toEqual(['cp', 'ap']);
+  });
+
+  test('whose worker dies is not missed: the rule is simulated when it is chosen', () => {
+    const { state, rest, choose, breakLine, workersLeft } = openAtRest();
+    rest();
+    breakLine();
+    rest();
+    expect(workersLeft()).toBe(1);
+    expect(state().notice?.key).not.toBe('workerReplaced');
+    choose('ap');
+    expectExact(state());
+  });
+});
+
+describe('nothing is foreseen', () => {
+  test.each<[string, TheatreOptions]>([
+    ['where data is saved', { device: { ...LAPTOP, connection: { saveData: true } } }],
+    ['on a low battery', { device: onBattery({ charging: false, level: 0.2 }) }],
+    ['at 30 frames a second', { frameMs: 33 }],
+    ['of a run that takes no time', { lookMs: 0.01 }],
+    ['within another page', { embedded: true }],
+  ])('%s', async (_, options) => {
+    const { rest, workersOpened } = openAtRest(options);
+    await Promise.resolve();
+    rest();
+    expect(workersOpened()).toBe(1);
+  });
+
+  test('once a low battery is unplugged', async () => {
+    const battery = { charging: true, level: 0.1 };
+    const { rest, workersLeft } = openAtRest({ device: onBattery(battery) });
+    await Promise.resolve();
+    rest();
+    expect(workersLeft()).toBe(2);
+    battery.charging = false;
+    rest(1);
+    expect(workersLeft()).toBe(1);
+  });
+});
