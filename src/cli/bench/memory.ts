@@ -30,9 +30,14 @@ async function askerOf(session: CDPSession, targetId: string): Promise<Ask> {
   const { sessionId } = await session.send('Target.attachToTarget', { targetId, flatten: false });
   return (method) =>
     new Promise((resolve, reject) => {
-      session.once('Target.receivedMessageFromTarget', ({ message }) =>
-        resolve((JSON.parse(message) as { result: unknown }).result),
-      );
+      const hear = ({ message }: { message: string }): void => {
+        const { id, result } = JSON.parse(message) as { id?: number; result?: unknown };
+        // Events have no id.
+        if (id === undefined) return;
+        session.off('Target.receivedMessageFromTarget', hear);
+        resolve(result);
+      };
+      session.on('Target.receivedMessageFromTarget', hear);
       const message = JSON.stringify({ id: 1, method });
       session.send('Target.sendMessageToTarget', { sessionId, message }).catch(reject);
     });

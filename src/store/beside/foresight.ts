@@ -19,6 +19,8 @@ import type { Device } from './thrift.ts';
 
 /** A run that is simulated sooner than this is not worth a worker. */
 const WORTH_MS = 200;
+/** Beyond this the page has no memory for a second run. */
+const MOST_OPERATIONS = 70_000;
 /** Hands are taken to rest so long after their last act has been shown. */
 const REST_MS = 300;
 /** A run that plays is followed at this distance, in screen time. */
@@ -99,7 +101,8 @@ export class Foresight {
     this.restMs = session.busy ? 0 : this.restMs + elapsedMs;
     this.sinceCaughtUpMs += elapsedMs;
     this.turns = 0;
-    if (thrift.saving || !mayChoose(state)) this.close();
+    const isLarge = session.client.cost.operations > MOST_OPERATIONS;
+    if (thrift.saving || isLarge || !mayChoose(state)) this.close();
     else if (this.restMs >= REST_MS) {
       if (state.run !== this.aimedAt) this.aim(state);
       const waits = state.playing && this.sinceCaughtUpMs < FOLLOW_MS;
@@ -119,7 +122,7 @@ export class Foresight {
     const { client, failed, session } = this;
     const hosted = client?.tape?.run;
     const isGivenUp = failed !== null && isSameButHands(failed, state.run);
-    if (!hosted && (isGivenUp || this.thrift.strained || session.client.wayMs < WORTH_MS)) return;
+    if (!hosted && (isGivenUp || this.thrift.strained || session.client.cost.ms < WORTH_MS)) return;
     const runs = alternatives(state);
     const kept = hosted && runs.find((run) => isSameButHands(run, hosted));
     if (client && kept) {

@@ -160,7 +160,8 @@ export class TimeMachine {
   /** A run that plays is marked about once a second, one that stands at once. */
   private mark({ frontier, playing, speed }: State): void {
     const pause = playing && this.marked >= 0 ? BETWEEN_MARKS * Math.max(1, speed.factor) : 0;
-    if (!this.marking || frontier <= this.marked + pause) return;
+    // The picture comes first: on the way to it the worker would be asked again and again.
+    if (!this.marking || frontier <= this.marked + pause || this.parts.session.leaving) return;
     this.marked = Infinity;
     this.parts.session.client.study(this.marking);
   }

@@ -10,7 +10,7 @@ import { decodeFrame } from './frame.ts';
 import type { Heard } from './heard.ts';
 import type { Line, OpenLine } from './line.ts';
 import { lookingAt } from './looked.ts';
-import type { FromWorker,
+import type { Cost, FromWorker,
   Hand,
   Study,
   Tape,
@@ -26,6 +26,9 @@ const LOADING_MS = 15_000;
 const MOST_RESTARTS = 3;
 /** A worker that would take longer to come back has an understudy. */
 const LONG_WAY_MS = 500;
+/** Unless its history is longer: there is no memory for a second one. */
+const UNDERSTUDIED_OPERATIONS = 40_000;
+const FREE: Cost = { ms: 0, operations: 0 };
 /**
  * A worker that still shows frames so long after its first, or has simulated all that there is to do, was
  * sound: the run does not kill its workers, and the next death counts as the first.
@@ -73,8 +76,7 @@ export class EngineClient {
 
   /** The moment asked for last: there the run on screen stands, or it is on its way there. */
   private wanted: Micros = 0;
-  /** Another worker would take so long to come where this one is; wall milliseconds. */
-  wayMs = 0;
+  cost = FREE;
   private understudied: boolean;
   private understudy: Understudy | null = null;
   /** How many came since the last worker: where memory is too short for two, they die. */
@@ -240,7 +242,9 @@ export class EngineClient {
   }
 
   private accompany(run: Run, elapsedMs: number): void {
-    const long = this.understudied && this.wayMs > LONG_WAY_MS;
+    const { ms, operations } = this.cost;
+    if (operations > UNDERSTUDIED_OPERATIONS) return this.dismiss();
+    const long = this.understudied && ms > LONG_WAY_MS;
     if (long && !this.understudy?.alive && this.understudies < MOST_RESTARTS) {
       this.understudies++;
       this.understudy = new Understudy(this.openLine);
@@ -297,7 +301,7 @@ export class EngineClient {
   private present(hosted: Hosted, message: ToWorker): void {
     this.current = hosted;
     this.wanted = hosted.tape.playhead;
-    this.wayMs = 0;
+    this.cost = FREE;
     this.answered = this.question;
     this.frameAsked = false;
     this.loading = true;
@@ -345,7 +349,7 @@ export class EngineClient {
         return;
       case 'reached':
         this.frameAsked = false;
-        this.wayMs = message.wayMs;
+        this.cost = message.cost;
         this.heard.onReached(message.time);
         return;
       case 'acted':
@@ -372,7 +376,7 @@ export class EngineClient {
   private hearFrame(current: Hosted, message: FromWorker & { type: 'frame' }): void {
     this.frameAsked = false;
     const frame = decodeFrame(message.block);
-    this.wayMs = message.wayMs;
+    this.cost = message.cost;
     const caughtUp = message.outlook.until >= frame.time + AHEAD;
     if (caughtUp || this.shownMs >= SOUND_MS) this.restarts = 0;
     this.spare = message.block;

@@ -182,6 +182,14 @@ export interface Acted {
 /** Why a run is not there: simulating it threw, or what it needs did not come over the network. */
 export type Failure = 'broke' | 'notFetched';
 
+/** What it would cost another worker to simulate the run as far as this one has. */
+export interface Cost {
+  /** Wall milliseconds, as estimated. */
+  readonly ms: number;
+  /** Of its history: memory grows with them, by about a kilobyte each. */
+  readonly operations: number;
+}
+
 export type FromWorker =
   | {
       readonly type: 'loaded';
@@ -200,15 +208,14 @@ export type FromWorker =
       /** The last slice sent still says what is so at this frame, and so does all that is watched. */
       readonly settled: boolean;
       readonly outlook: Outlook;
-      /** Wall milliseconds that another worker would take to simulate up to here, as estimated. */
-      readonly wayMs: number;
+      readonly cost: Cost;
     }
   /** So far is the run simulated: the frame that is sought cannot be had yet, or none was wanted. */
   | {
       readonly type: 'reached';
       readonly runId: RunId;
       readonly time: Micros;
-      readonly wayMs: number;
+      readonly cost: Cost;
     }
   | {
       readonly type: 'acted';

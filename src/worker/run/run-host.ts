@@ -24,7 +24,7 @@ import { Keyframes } from './keyframes.ts';
 import { Look } from './look.ts';
 import { lookingAt } from './looked.ts';
 import { mends } from './mend.ts';
-import type { Acted, Hand, Outlook, Tape } from './messages.ts';
+import type { Acted, Cost, Hand, Outlook, Tape } from './messages.ts';
 import { handOperations, isHandMessage, takePicture } from './picture.ts';
 import { SliceTurns } from './slice-turns.ts';
 import type { Branch, Inspection, Slice } from './slice-types.ts';
@@ -55,6 +55,8 @@ const SOON: Micros = 1_000_000;
 const AT_LEISURE = 0.25;
 /** Nearer keyframes are reached sooner by simulating than by copying one. */
 const WORTH_A_COPY: Micros = 500_000;
+/** Fewer operations take less memory than is worth a copy. */
+const WORTH_SHARING = 5000;
 
 export class RunHost {
   private readonly ports: HostPorts;
@@ -66,6 +68,8 @@ export class RunHost {
   private begunAt: Micros;
   private playhead: Micros;
   private shown: Simulation;
+  /** So many operations had the keyframe that `shown` was copied from last. */
+  private shared = 0;
   private scout: Simulation;
   private keyframes: Keyframes;
   private readonly horizon = new Horizon();
@@ -104,9 +108,9 @@ export class RunHost {
     return this.scout;
   }
 
-  /** Wall milliseconds that simulating it so far has taken, as it would take another worker. */
-  get wayMs(): number {
-    return this.keyframes.costOf(this.scout.events);
+  get cost(): Cost {
+    const { events, operations } = this.scout;
+    return { ms: this.keyframes.costOf(events), operations: operations.length };
   }
 
   /** The run at a moment that is simulated, beside the one on screen. */
@@ -383,7 +387,12 @@ export class RunHost {
   private show(time: Micros): void {
     const keyframe = this.keyframes.before(time);
     const ahead = keyframe.now - this.shown.now;
-    if (this.shown.now > time || ahead > WORTH_A_COPY) this.shown = keyframe.clone();
+    // What it simulates itself it holds a second time, until it is a copy of the scout's again.
+    const isApart = ahead > 0 && keyframe.operations.length > this.shared + WORTH_SHARING;
+    if (this.shown.now > time || ahead > WORTH_A_COPY || isApart) {
+      this.shown = keyframe.clone();
+      this.shared = keyframe.operations.length;
+    }
     advance(this.shown, this.run.interventions, time);
   }
 

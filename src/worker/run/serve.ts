@@ -43,16 +43,16 @@ function answerFrame(
   { runId, time, sought, spare }: ToWorker & { type: 'frame' },
 ): void {
   const reached = sought ? host.approach(time, FRAME_MS) : time;
-  const { wayMs } = host;
+  const { cost } = host;
   if (reached < time) {
-    post({ type: 'reached', runId, time: reached, wayMs }, []);
+    post({ type: 'reached', runId, time: reached, cost }, []);
     return;
   }
   const frame = host.frame(time, FRAME_MS, spare ?? undefined);
   const transfer = frame.block.buffer instanceof ArrayBuffer ? [frame.block.buffer] : [];
-  const slice = (frame.slice && senders?.slices.pack(frame.slice)) ?? null;
+  const slice = (frame.slice && senders?.slices.pack(frame.slice, host.tape.run)) ?? null;
   const feed = (frame.feed && senders?.feed.pack(frame.feed)) ?? null;
-  post({ type: 'frame', runId, ...frame, slice, feed, wayMs }, transfer);
+  post({ type: 'frame', runId, ...frame, slice, feed, cost }, transfer);
 }
 
 /** What an understudy is asked to do: nobody sees a frame of it. */
@@ -61,7 +61,7 @@ function follow(
   host: RunHost,
   { runId, time }: ToWorker & { type: 'follow' },
 ): void {
-  post({ type: 'reached', runId, time: host.follow(time, FOLLOW_MS), wayMs: host.wayMs }, []);
+  post({ type: 'reached', runId, time: host.follow(time, FOLLOW_MS), cost: host.cost }, []);
 }
 
 type Deed = Extract<ToWorker, { readonly question: number }>;

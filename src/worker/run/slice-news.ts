@@ -3,7 +3,7 @@
  * and what is in them is never altered, only replaced: so what is new or another travels, and not
  * a crowd's thousands five times a second.
  */
-import type { FoundViolation, LostWrite, OperationRecord } from '../../engine/index.ts';
+import type { FoundViolation, LostWrite, OperationRecord, Run } from '../../engine/index.ts';
 import type { Meters, Slice } from './slice-types.ts';
 
 /** How a list differs from the one in the last slice sent. */
@@ -23,12 +23,16 @@ export interface SliceNews extends Omit<
   readonly meters: Omit<Meters, 'marks'> & { readonly marks: ListNews<number> };
 }
 
-export function newsOf<T>(sent: ArrayLike<T>, now: ArrayLike<T>): ListNews<T> {
+export function newsOf<T>(
+  sent: ArrayLike<T>,
+  now: ArrayLike<T>,
+  isAlike?: (sent: T | undefined, now: T) => boolean,
+): ListNews<T> {
   const changed: [number, T][] = [];
   if (sent !== now) {
     for (let at = 0; at < now.length; at++) {
       const item = now[at]!;
-      if (sent[at] !== item) changed.push([at, item]);
+      if (sent[at] !== item && !isAlike?.(sent[at], item)) changed.push([at, item]);
     }
   }
   return { length: now.length, changed };
@@ -57,18 +61,27 @@ interface Lists extends Pick<Slice, 'operations' | 'violations' | 'lostWrites'> 
 
 const EMPTY: Lists = { operations: [], violations: [], lostWrites: [], marks: new Uint8Array() };
 
+/** Within one run an operation is open or ended, and no more: whichever copy of the run has simulated it. */
+const isAsFar = (sent: OperationRecord | undefined, now: OperationRecord): boolean =>
+  sent?.id === now.id && sent.finishedIndex === now.finishedIndex;
+
 /** The worker's end; one per hosted run. */
 export class SliceSender {
   private sent = EMPTY;
 
-  pack(slice: Slice): SliceNews {
+  private run: Run | undefined;
+
+  /** `run`: what it is a slice of, the same object until hands act. */
+  pack(slice: Slice, run?: Run): SliceNews {
+    const isAlike = run && run === this.run ? isAsFar : undefined;
+    this.run = run;
     const { sent } = this;
     const { operations, violations, lostWrites, meters } = slice;
     const { marks } = meters;
     this.sent = { operations, violations, lostWrites, marks };
     return {
       ...slice,
-      operations: newsOf(sent.operations, operations),
+      operations: newsOf(sent.operations, operations, isAlike),
       violations: newsOf(sent.violations, violations),
       lostWrites: newsOf(sent.lostWrites, lostWrites),
       meters: { ...meters, marks: newsOf(sent.marks, marks) },
