@@ -114,7 +114,7 @@ const SEES: Readonly<Record<string, readonly string[]>> = {
     'node:fs',
     '@valibot/to-json-schema',
   ],
-  'cli/bench': [DOOR, 'records', 'words', 'words/inside/en', 'node:fs'],
+  'cli/bench': [DOOR, 'records', 'share', 'words', 'words/inside/en', 'node:fs'],
   build: ['node:fs'],
   'a-new-layer': [],
 };

@@ -65,7 +65,10 @@ function expectExact({ run, playhead, slice }: State): void {
 
 describe('a foreseen rule', () => {
   test('is there in the next frame, and the page is as if it had waited', () => {
-    const [foreseeing, waiting] = [openAtRest(), openAtRest({ device: { hardwareConcurrency: 1 } })];
+    const [foreseeing, waiting] = [
+      openAtRest(),
+      openAtRest({ device: { hardwareConcurrency: 1 } }),
+    ];
     for (const theatre of [foreseeing, waiting]) theatre.rest();
     expect(foreseeing.begun).toEqual(['cp', 'ap']);
     expect(waiting.begun).toEqual(['cp']);
@@ -87,7 +90,9 @@ describe('a foreseen rule', () => {
       expectExact(state());
     }
     app.actions.undo();
-    expect(until(({ scenario }) => scenario.services['main']?.mode === 'cp')).toBeLessThanOrEqual(32);
+    expect(until(({ scenario }) => scenario.services['main']?.mode === 'cp')).toBeLessThanOrEqual(
+      32,
+    );
     expectExact(state());
     expect(begun).toEqual(['cp', 'ap']);
   });
@@ -104,21 +109,24 @@ describe('a foreseen rule', () => {
     expectExact(state());
   });
 
-  test.each([0, 100])('forgets what a hand in its past made untrue, chosen %i frames later', (frames) => {
-    const { app, state, until, rest, choose, begun } = openAtRest();
-    rest();
-    app.actions.look(ms(3000));
-    until(isShown);
-    app.actions.cut(ISLAND);
-    until((now) => isShown(now) && now.run.interventions.length === 1);
-    app.actions.look(AT);
-    until(isShown);
-    rest(frames);
-    choose('ap');
-    expectExact(state());
-    expect(state().slice.traceHash).not.toBe(alone({ ...RUN, mode: 'ap' }, AT).traceHash());
-    expect(begun).toEqual(['cp', 'ap']);
-  });
+  test.each([0, 100])(
+    'forgets what a hand in its past made untrue, chosen %i frames later',
+    (frames) => {
+      const { app, state, until, rest, choose, begun } = openAtRest();
+      rest();
+      app.actions.look(ms(3000));
+      until(isShown);
+      app.actions.cut(ISLAND);
+      until((now) => isShown(now) && now.run.interventions.length === 1);
+      app.actions.look(AT);
+      until(isShown);
+      rest(frames);
+      choose('ap');
+      expectExact(state());
+      expect(state().slice.traceHash).not.toBe(alone({ ...RUN, mode: 'ap' }, AT).traceHash());
+      expect(begun).toEqual(['cp', 'ap']);
+    },
+  );
 
   test('goes with its worker when the system is another', () => {
     const { app, state, rest, choose, begun, workersLeft } = openAtRest();

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Run } from '../../src/engine/index.ts';
 import { EngineClient } from '../../src/worker/run/client.ts';
-import type { Heard } from '../../src/worker/run/client.ts';
+import type { Heard } from '../../src/worker/run/heard.ts';
 import { openMailbox } from '../../src/worker/run/mailbox.ts';
 import { UNDERSTUDY } from '../../src/worker/run/messages.ts';
 import type { FromWorker, Hand, ToWorker } from '../../src/worker/run/messages.ts';

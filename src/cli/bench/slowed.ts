@@ -3,10 +3,11 @@
  * slows a page's main thread and not its workers; so here the pages' processes are stopped and continued
  * every few milliseconds, all their threads alike.
  */
-import { setTimeout as pass } from 'node:timers/promises';
 import type { Browser } from 'playwright';
 
 const RUN_MS = 2;
+
+const pass = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Windows has no signals to stop a process with. */
 export const CAN_SLOW = process.platform !== 'win32';
@@ -29,7 +30,11 @@ function signal(processes: readonly number[], name: 'SIGSTOP' | 'SIGCONT'): void
 }
 
 /** What `work` gives while pages run for one part of the time in `factor`. */
-export async function slowed<T>(browser: Browser, factor: number, work: () => Promise<T>): Promise<T> {
+export async function slowed<T>(
+  browser: Browser,
+  factor: number,
+  work: () => Promise<T>,
+): Promise<T> {
   if (factor === 1) return work();
   const renderers = await renderersOf(browser);
   const done = new AbortController();

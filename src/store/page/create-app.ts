@@ -13,7 +13,6 @@ import type { Opened } from '../files/documents.ts';
 import { guarded } from './guarded.ts';
 import { freshRun, freshTape, initialState } from '../run/initial.ts';
 import { Keeper } from './keeper.ts';
-import type { Foresight } from '../beside/foresight.ts';
 import type { Lanes } from '../beside/lanes.ts';
 import { LateWorkshop } from './late-workshop.ts';
 import { leaveMoment, stepBy } from '../run/moments.ts';
@@ -55,7 +54,6 @@ class Application implements App {
   private stopFrames: (() => void) | null = null;
   private beside: Lanes | null = null;
   private readonly keeper: Keeper;
-  private foresight: Foresight | undefined;
   private timeMachine: TimeMachine | null = null;
 
   constructor(ports: AppPorts) {
@@ -94,6 +92,7 @@ class Application implements App {
       director: this.director,
       beside: () => this.beside,
       withWorkshop: (then) => this.workshop.with(then),
+      foresee: () => this.workshop.now()?.foresee(this.store, this.session, ports),
       save: this.save,
     });
     this.acts = new Acts({
@@ -165,7 +164,7 @@ class Application implements App {
     this.save();
     this.session.close();
     this.beside?.close();
-    this.foresight?.close();
+    this.replays.close();
   };
 
   private readonly tick = (elapsedMs: number): void => {
@@ -176,9 +175,7 @@ class Application implements App {
     this.beside?.tick(elapsedMs);
     if (!this.drawing) this.director.tick(elapsedMs);
     this.arrival.check();
-    this.replays.tick();
-    this.foresight ??= this.workshop.now()?.foresee(this.store, this.session, this.ports);
-    this.foresight?.tick(elapsedMs);
+    this.replays.tick(elapsedMs);
     if (this.state.beat === 'end') this.openingSeen = true;
     this.sinceSaveMs += elapsedMs;
     // A moment that stands is kept with its hash, so that its address is the one it was opened by.

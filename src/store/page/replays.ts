@@ -4,6 +4,7 @@ import type { Micros, Mode } from '../../engine/index.ts';
 import type { Change, Step, Version } from '../state/changes.ts';
 import type { Director } from '../opening/director.ts';
 import { OWN } from '../run/initial.ts';
+import type { Foresight } from '../beside/foresight.ts';
 import type { Lanes } from '../beside/lanes.ts';
 import { ASKED_FOR, ruleNow } from '../run/main-service.ts';
 import { CURTAIN } from '../run/first-run.ts';
@@ -21,6 +22,8 @@ export interface ReplayPorts {
   /** The runs beside the one on screen; null = there never were any. */
   readonly beside: () => Lanes | null;
   readonly withWorkshop: (then: (workshop: Workshop) => void) => void;
+  /** Undefined until the workshop is here. */
+  readonly foresee: () => Foresight | undefined;
   readonly save: () => void;
 }
 
@@ -33,6 +36,7 @@ export class Replays {
   private waiting: (() => void)[] = [];
   /** Counts the runs that replaced one another: a late answer about one before is none. */
   private runs = 0;
+  private foresight: Foresight | undefined;
 
   constructor(ports: ReplayPorts) {
     this.ports = ports;
@@ -60,9 +64,15 @@ export class Replays {
     });
   }
 
-  /** Makes the next change that waited, if nothing is on its way any more. */
-  tick(): void {
+  /** Makes the next change that waited, if nothing is on its way any more, and prepares the likeliest. */
+  tick(elapsedMs: number): void {
     if (!this.busy) this.waiting.shift()?.();
+    this.foresight ??= this.ports.foresee();
+    this.foresight?.tick(elapsedMs);
+  }
+
+  close(): void {
+    this.foresight?.close();
   }
 
   /** Another run is on screen: what waited was about the one before. */

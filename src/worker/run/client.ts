@@ -10,24 +10,21 @@ import { decodeFrame } from './frame.ts';
 import type { Heard } from './heard.ts';
 import type { Line, OpenLine } from './line.ts';
 import { lookingAt } from './looked.ts';
-import type { Cost, FromWorker,
-  Hand,
-  Study,
-  Tape,
-  ToWorker,
-} from './messages.ts';
+import type { Cost, FromWorker, Hand, Study, Tape, ToWorker } from './messages.ts';
 import { UNDERSTUDY } from './messages.ts';
 import { SliceReceiver } from './slice-news.ts';
 import { Understudy } from './understudy.ts';
 
 const SILENCE_MS = 2000;
+/** And so much more for each operation: a long history takes a slow device seconds to tell. */
+const TELLING_MS = 0.1;
 /** For a worker that waits for the wire: until its first word, or while it fetches. */
 const LOADING_MS = 15_000;
 const MOST_RESTARTS = 3;
 /** A worker that would take longer to come back has an understudy. */
 const LONG_WAY_MS = 500;
 /** Unless its history is longer: there is no memory for a second one. */
-const UNDERSTUDIED_OPERATIONS = 40_000;
+const UNDERSTUDIED_OPERATIONS = 35_000;
 const FREE: Cost = { ms: 0, operations: 0 };
 /**
  * A worker that still shows frames so long after its first, or has simulated all that there is to do, was
@@ -117,6 +114,7 @@ export class EngineClient {
   load(tape: Tape): void {
     this.studies.clear();
     this.dismiss();
+    this.cost = FREE;
     if (!this.line) {
       this.restarts = 0;
       this.connect();
@@ -152,6 +150,7 @@ export class EngineClient {
     [this.understudied, other.understudied] = [other.understudied, this.understudied];
     [this.watching, other.watching] = [other.watching, this.watching];
     this.looked = other.looked;
+    this.dropBefore();
     this.elsewhere = other.tapeBefore ?? other.tape;
     this.studies.clear();
     this.retape(tape);
@@ -192,13 +191,8 @@ export class EngineClient {
 
   /** Takes over what hands did in another run of the experiment. */
   adopt(time: Micros, interventions: Run['interventions']): void {
-    this.post({
-      type: 'adopt',
-      runId: this.runId,
-      question: ++this.question,
-      time,
-      interventions,
-    });
+    const question = ++this.question;
+    this.post({ type: 'adopt', runId: this.runId, question, time, interventions });
   }
 
   keepBranches(branches: readonly Branch[]): void {
@@ -232,7 +226,8 @@ export class EngineClient {
     if (this.current) this.accompany(this.current.tape.run, elapsedMs);
     if (!this.asking && !this.acting) return;
     this.silentMs += elapsedMs;
-    if (this.silentMs > (this.onWire ? LOADING_MS : SILENCE_MS)) this.replace();
+    const allowedMs = this.onWire ? LOADING_MS : SILENCE_MS + TELLING_MS * this.cost.operations;
+    if (this.silentMs > allowedMs) this.replace();
   }
 
   close(): void {
@@ -250,6 +245,11 @@ export class EngineClient {
       this.understudy = new Understudy(this.openLine);
     }
     this.understudy?.follow({ run, time: this.wanted }, elapsedMs);
+  }
+
+  private dropBefore(): void {
+    if (this.before) this.post({ type: 'drop', runId: this.before.runId });
+    this.before = this.elsewhere = null;
   }
 
   private dismiss(): void {
@@ -301,7 +301,6 @@ export class EngineClient {
   private present(hosted: Hosted, message: ToWorker): void {
     this.current = hosted;
     this.wanted = hosted.tape.playhead;
-    this.cost = FREE;
     this.answered = this.question;
     this.frameAsked = false;
     this.loading = true;
@@ -322,6 +321,7 @@ export class EngineClient {
       return;
     }
     this.connect();
+    this.cost = FREE;
     this.before = null;
     if (!this.current) return;
     this.send(this.current.tape);
@@ -384,11 +384,7 @@ export class EngineClient {
     const frontier = Math.max(tape.frontier, frame.time);
     current.tape = { ...tape, playhead: frame.time, frontier };
     current.shown ||= message.settled;
-    if (current.shown) this.elsewhere = null;
-    if (this.before && current.shown) {
-      this.post({ type: 'drop', runId: this.before.runId });
-      this.before = null;
-    }
+    if (current.shown) this.dropBefore();
     // What was on its way when the panel closed is of no use any more.
     if (message.feed && this.watching.feed) this.heard.onFeed(this.feed.unpack(message.feed));
     if (message.inside && this.watching.inside) this.heard.onInside(message.inside);

@@ -4,7 +4,8 @@
  * something planned happens. Auto speed reads them; they touch nothing.
  */
 import type { Intervention, Micros, OperationId, Simulation } from '../../engine/index.ts';
-import { isHandMessage } from './picture.ts';
+import type { Outlook } from './messages.ts';
+import { handOperations, isHandMessage } from './picture.ts';
 
 /** Sorted instants without repeats. */
 class Moments {
@@ -81,6 +82,19 @@ export class Horizon {
     this.closeOperations(simulation);
     if (this.open.size > 0) this.watchUntil = now + AFTERMATH;
     if (now <= this.watchUntil) this.watchFlights(simulation);
+  }
+
+  /** What lies ahead of `shown`, in a run that is simulated up to `until`. */
+  outlook(shown: Simulation, until: Micros): Outlook {
+    const hands = handOperations(shown);
+    const flights = hands.size > 0 ? shown.flights(0) : [];
+    return {
+      until,
+      handOpen: [...hands.values()].some((record) => record.outcome === null),
+      handMoves: flights.some((f) => f.fate === 'flying' && isHandMessage(f, hands)),
+      nextMoment: this.next(shown.now),
+      nextHand: this.nextHand(shown.now),
+    };
   }
 
   /** The first moment after `time`, or null when none is in sight. */

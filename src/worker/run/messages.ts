@@ -11,7 +11,7 @@ import type {
   Scenario,
 } from '../../engine/index.ts';
 import type { Differences } from './differences.ts';
-import type { Branch, Inspection } from './slice-types.ts';
+import type { Branch, Inspection, Slice } from './slice-types.ts';
 import type { FeedNews } from './feed-news.ts';
 import type { SliceNews } from './slice-news.ts';
 import type { StepKind, Stride } from './steps.ts';
@@ -171,6 +171,18 @@ export interface Outlook {
   readonly nextMoment: Micros | null;
   /** The next of these that belongs to an operation made by hand. */
   readonly nextHand: Micros | null;
+}
+
+/** A moment of a run, as its host tells it. */
+export interface FrameAnswer {
+  readonly block: Float64Array;
+  readonly slice: Slice | null;
+  /** What the feed and the inspector show, while they are open and when it is news. */
+  readonly feed: readonly ChronicleLine[] | null;
+  readonly inside: Inspection | null;
+  /** The last slice sent still says what is so at this frame, and so does all that is watched. */
+  readonly settled: boolean;
+  readonly outlook: Outlook;
 }
 
 /** What an act, undo or redo did. `refusal` leaves everything as it was. */

@@ -6,9 +6,7 @@
  * keyframes behind. Hands are fed at their moment, never scheduled, so a keyframe holds no future.
  */
 import { isSameButHands, needsWhole, sameUntil } from '../../engine/index.ts';
-import type {
-  ChronicleLine,
-  Intervention,
+import type { Intervention,
   Micros,
   Refusal,
   Run,
@@ -24,27 +22,16 @@ import { Keyframes } from './keyframes.ts';
 import { Look } from './look.ts';
 import { lookingAt } from './looked.ts';
 import { mends } from './mend.ts';
-import type { Acted, Cost, Hand, Outlook, Tape } from './messages.ts';
-import { handOperations, isHandMessage, takePicture } from './picture.ts';
+import type { Acted, Cost, FrameAnswer, Hand, Tape } from './messages.ts';
+import { takePicture } from './picture.ts';
 import { SliceTurns } from './slice-turns.ts';
-import type { Branch, Inspection, Slice } from './slice-types.ts';
+import type { Branch } from './slice-types.ts';
 import { togetherWith } from './together.ts';
 
 export interface HostPorts {
   readonly createSimulation: (run: Run) => Simulation;
   /** Wall time in milliseconds, for budgets and pacing only. */
   readonly wallMs: () => number;
-}
-
-export interface FrameAnswer {
-  readonly block: Float64Array;
-  readonly slice: Slice | null;
-  /** What the feed and the inspector show, while they are open and when it is news. */
-  readonly feed: readonly ChronicleLine[] | null;
-  readonly inside: Inspection | null;
-  /** The last slice sent still says what is so at this frame, and so does all that is watched. */
-  readonly settled: boolean;
-  readonly outlook: Outlook;
 }
 
 /** The scout looks round this often: shorter than any hop, so that no message slips by unseen. */
@@ -179,7 +166,7 @@ export class RunHost {
       inside: inside.look(shown, this.ports.wallMs),
       settled:
         this.slices.settled(shown.now) && feed.settled(shown.now) && inside.settled(shown.now),
-      outlook: this.outlook(),
+      outlook: this.horizon.outlook(shown, this.scout.now),
     };
   }
 
@@ -347,7 +334,11 @@ export class RunHost {
     const { keyframes, scout } = this;
     const { wallMs } = this.ports;
     const { events } = scout;
-    this.advance(scout, Math.min(scout.now + STRIDE, target));
+    const { playhead } = this;
+    const isAwaited = scout.now < playhead && playhead - this.shown.now > WORTH_A_COPY;
+    this.advance(scout, Math.min(scout.now + STRIDE, target, isAwaited ? playhead : Infinity));
+    // The moment that is waited for is not simulated a second time, from a keyframe.
+    if (isAwaited && scout.now === playhead) this.shown = scout.clone();
     this.horizon.watch(scout);
     const afterMs = wallMs();
     keyframes.measured(scout.events - events, afterMs - beforeMs);
@@ -394,17 +385,5 @@ export class RunHost {
       this.shared = keyframe.operations.length;
     }
     advance(this.shown, this.run.interventions, time);
-  }
-
-  private outlook(): Outlook {
-    const hands = handOperations(this.shown);
-    const flights = hands.size > 0 ? this.shown.flights(0) : [];
-    return {
-      until: this.scout.now,
-      handOpen: [...hands.values()].some((record) => record.outcome === null),
-      handMoves: flights.some((f) => f.fate === 'flying' && isHandMessage(f, hands)),
-      nextMoment: this.horizon.next(this.shown.now),
-      nextHand: this.horizon.nextHand(this.shown.now),
-    };
   }
 }

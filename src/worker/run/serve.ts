@@ -104,9 +104,22 @@ function hostOf(tape: Tape, known: RunHost | undefined, ports: ServePorts): RunH
 }
 
 /** What the next frames are about, and what comes along with them. */
-function attend(host: RunHost, message: ToWorker & { type: 'look-at' | 'inspect' }): void {
-  if (message.type === 'inspect') host.inspect(message.open);
-  else host.lookAt(message.shown);
+function attend(
+  host: RunHost,
+  senders: Senders | undefined,
+  message: ToWorker & { type: 'look-at' | 'inspect' | 'watch' },
+): void {
+  if (message.type === 'look-at') host.lookAt(message.shown);
+  else if (message.type === 'inspect') host.inspect(message.open);
+  else {
+    host.watch(message.open);
+    senders?.feed.forget();
+  }
+}
+
+function tellBroken({ post }: ServePorts, runId: RunId, error: unknown): void {
+  const detail = error instanceof Error ? error.message : String(error);
+  post({ type: 'trouble', runId, why: 'broke', detail }, []);
 }
 
 /** Returns the handler for messages from the page. */
@@ -116,9 +129,7 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
   const resting = new Set<RunId>();
   let scheduled = false;
 
-  const drop = (runId: RunId): void => {
-    for (const known of [hosts, senders, resting]) known.delete(runId);
-  };
+  const drop = (runId: RunId): void => [hosts, senders, resting].forEach((of) => of.delete(runId));
 
   /** What a run throws ends that run, in one message, and no other; null when it threw. */
   const attempt = <T>(runId: RunId, work: () => T): T | null => {
@@ -126,8 +137,7 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
       return work();
     } catch (error) {
       drop(runId);
-      const detail = error instanceof Error ? error.message : String(error);
-      ports.post({ type: 'trouble', runId, why: 'broke', detail }, []);
+      tellBroken(ports, runId, error);
       return null;
     }
   };
@@ -171,12 +181,9 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
         follow(ports, host, message);
         return;
       case 'watch':
-        host.watch(message.open);
-        senders.get(runId)?.feed.forget();
-        return;
       case 'look-at':
       case 'inspect':
-        attend(host, message);
+        attend(host, senders.get(runId), message);
         return;
       case 'act':
       case 'adopt':

@@ -4,6 +4,7 @@
  * a crowd's thousands five times a second.
  */
 import type { FoundViolation, LostWrite, OperationRecord, Run } from '../../engine/index.ts';
+import { Alike } from './alike.ts';
 import type { Meters, Slice } from './slice-types.ts';
 
 /** How a list differs from the one in the last slice sent. */
@@ -89,12 +90,17 @@ export class SliceSender {
   }
 }
 
+/** From so many operations on, memory matters more than the time it takes to save it. */
+const MANY = 35_000;
+
 /** The page's end. A new sender tells everything, so nothing of another run is left. */
 export class SliceReceiver {
   private lists = EMPTY;
+  private readonly alike = new Alike();
 
   unpack(news: SliceNews): Slice {
     const { lists } = this;
+    for (const [at, record] of news.operations.changed) if (at >= MANY) this.alike.share(record);
     const operations = brought(lists.operations, news.operations);
     const violations = brought(lists.violations, news.violations);
     const lostWrites = brought(lists.lostWrites, news.lostWrites);

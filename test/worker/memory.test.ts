@@ -1,0 +1,102 @@
+/** What a long run would hold twice is held once, and spare workers go when memory is needed. */
+import { expect, test } from 'vitest';
+import { createSimulation } from '../../src/engine/index.ts';
+import { Alike } from '../../src/worker/run/alike.ts';
+import { EngineClient } from '../../src/worker/run/client.ts';
+import type { Heard } from '../../src/worker/run/heard.ts';
+import type { OpenLine } from '../../src/worker/run/line.ts';
+import { RunHost } from '../../src/worker/run/run-host.ts';
+import { SliceReceiver, SliceSender } from '../../src/worker/run/slice-news.ts';
+import { takeSlice } from '../../src/worker/run/slice.ts';
+import { ISLAND, ms, runOf } from '../engine/runs.ts';
+import { tapeOf } from './hands.ts';
+
+const crowd = (size: number) => [{ path: 'crowd.size', value: size }];
+const RUN = runOf({
+  mode: 'cp',
+  settings: crowd(20),
+  interventions: [{ kind: 'cut', at: ms(2000), fibres: ISLAND }],
+});
+
+const DEAF = { onReached: () => undefined, onReplaced: () => undefined } as unknown as Heard;
+
+function sliceAt(time: number, run = RUN) {
+  const simulation = createSimulation(run);
+  simulation.runUntil(time);
+  return takeSlice(simulation, run);
+}
+
+test('records that share what is equal in them are equal to what they were', () => {
+  const { operations } = sliceAt(ms(4000));
+  const arrived = structuredClone(operations);
+  const alike = new Alike();
+  for (const record of arrived) alike.share(record);
+  expect(arrived).toStrictEqual(structuredClone(operations));
+  const reads = arrived.map(({ op }) => op).filter(({ f }) => f === 'read');
+  expect(reads.length).toBeGreaterThan(50);
+  expect(new Set(reads).size).toBe(new Set(reads.map(({ key }) => key)).size);
+});
+
+test('another copy of a run sends only what is new in it, another run all that differs', () => {
+  const [sender, receiver] = [new SliceSender(), new SliceReceiver()];
+  const early = sliceAt(ms(3000));
+  receiver.unpack(sender.pack(early, RUN));
+  const later = sliceAt(ms(3500));
+  const news = sender.pack(later, RUN);
+  const ended = early.operations.filter(({ outcome }) => outcome !== null).length;
+  expect(news.operations.changed.length).toBeLessThanOrEqual(later.operations.length - ended);
+  expect(receiver.unpack(news)).toEqual(later);
+  const whole = { ...RUN, interventions: [] };
+  const other = sliceAt(ms(3500), whole);
+  expect(receiver.unpack(sender.pack(other, whole))).toEqual(other);
+});
+
+test.runIf(process.env['PROVE'])('a run that is played shares its history with the scout', () => {
+  let now = 0;
+  const host = new RunHost(tapeOf(runOf({ mode: 'cp', settings: crowd(200) })), {
+    createSimulation,
+    wallMs: () => now,
+  });
+  const END = ms(16_000);
+  for (let time = 0; time < END; time += ms(200)) {
+    host.follow(time + ms(400), Infinity);
+    host.frame(time, Infinity);
+  }
+  now += 1000;
+  expect(host.frame(END, Infinity).slice?.operations[2000]).toBe(host.ahead.operations.at(2000));
+});
+
+test('a worker may be silent for longer, the more history it has to tell', () => {
+  const hearers: Parameters<OpenLine>[0][] = [];
+  const openLine: OpenLine = (hear) => {
+    hearers.push(hear);
+    return { post: () => undefined, close: () => undefined };
+  };
+  const client = new EngineClient(openLine, DEAF);
+  client.load(tapeOf(RUN));
+  hearers[0]?.({ type: 'reached', runId: 1, time: 0, cost: { ms: 0, operations: 100_000 } });
+  client.watch(10_000);
+  expect(hearers).toHaveLength(1);
+  client.watch(10_000);
+  expect(hearers).toHaveLength(2);
+});
+
+test('an understudy goes once the history is too long to be held twice', () => {
+  const lines: { readonly hear: Parameters<OpenLine>[0]; closed: boolean }[] = [];
+  const openLine: OpenLine = (hear) => {
+    const line = { hear, closed: false };
+    lines.push(line);
+    return { post: () => undefined, close: () => void (line.closed = true) };
+  };
+  const client = new EngineClient(
+    openLine, DEAF,
+    true,
+  );
+  client.load(tapeOf(RUN));
+  const openAt = (operations: number): number => {
+    lines[0]?.hear({ type: 'reached', runId: 1, time: 0, cost: { ms: 5000, operations } });
+    client.watch(16);
+    return lines.filter(({ closed }) => !closed).length;
+  };
+  expect([30_000, 40_000, 50_000].map(openAt)).toEqual([2, 1, 1]);
+});
