@@ -88,10 +88,7 @@ test('an understudy goes once the history is too long to be held twice', () => {
     lines.push(line);
     return { post: () => undefined, close: () => void (line.closed = true) };
   };
-  const client = new EngineClient(
-    openLine, DEAF,
-    true,
-  );
+  const client = new EngineClient(openLine, DEAF, true);
   client.load(tapeOf(RUN));
   const openAt = (operations: number): number => {
     lines[0]?.hear({ type: 'reached', runId: 1, time: 0, cost: { ms: 5000, operations } });

@@ -6,7 +6,8 @@
  * keyframes behind. Hands are fed at their moment, never scheduled, so a keyframe holds no future.
  */
 import { isSameButHands, needsWhole, sameUntil } from '../../engine/index.ts';
-import type { Intervention,
+import type {
+  Intervention,
   Micros,
   Refusal,
   Run,
