@@ -47,6 +47,10 @@ interface Entry {
   line: ChronicleLine | null;
 }
 
+/** By itself: a function within `handsIn` would cost every call its context. */
+const handsAmong = (names: readonly OperationId[], history: History): readonly OperationId[] =>
+  names.map((id) => (history.isByHand(id) ? id : 0));
+
 interface Attached {
   readonly history: History;
   readonly measurer: Measurer | undefined;
@@ -183,6 +187,7 @@ export class Chronicle implements Observer {
       entry.events = events;
       entry.record = record;
       entry.line = null;
+      if (listed.length === 0) return;
       for (const one of listed) if (!entry.all.includes(one)) entry.all = [...entry.all, one];
       return;
     }
@@ -211,9 +216,11 @@ export class Chronicle implements Observer {
 
   private handsIn(telling: Telling, happening: Happening): readonly OperationId[] {
     const history = this.attached?.history;
-    const names = telling.names?.(happening);
-    if (!history || !names?.some((id) => history.isByHand(id))) return NOTHING;
-    return names.map((id) => (history.isByHand(id) ? id : 0));
+    if (!history || !telling.names) return NOTHING;
+    const names = telling.names(happening);
+    for (let i = 0; i < names.length; i++)
+      if (history.isByHand(names[i]!)) return handsAmong(names, history);
+    return NOTHING;
   }
 
   /** The line that this repeats, to be written; or null. */

@@ -196,5 +196,16 @@ const TELLINGS: { readonly [K in Happening['kind']]: Telling<Extract<Happening, 
   reunited: { atOnce: true },
 };
 
-// A kind's telling is only ever asked about happenings of that kind.
-export const tellingOf = ({ kind }: Happening): Telling => TELLINGS[kind] as Telling;
+/** All of one shape, since they are looked at for every note. A telling is only asked about its own kind. */
+const BY_KIND = /* @__PURE__ */ byKind();
+
+function byKind(): ReadonlyMap<string, Telling> {
+  return new Map(
+    Object.entries(TELLINGS as Record<string, Telling>).map(([kind, telling]) => {
+      const { joins, names, lists, chorus, atOnce } = telling;
+      return [kind, { joins, names, lists, chorus, atOnce } as Telling];
+    }),
+  );
+}
+
+export const tellingOf = ({ kind }: Happening): Telling => BY_KIND.get(kind)!;

@@ -39,8 +39,8 @@ export const TRACED = {
 const TEXTS_KEPT = 4096;
 
 export class Trace {
-  private low = 0x243f6a88;
-  private high = 0x85a308d3 | 0;
+  /** Low and high. As fields they would be kept in floating point, and converted twice for each number. */
+  private readonly lanes = Int32Array.of(0x243f6a88, 0x85a308d3);
   /** Hashes of texts met before; shared by clones. */
   private readonly texts: Map<string, number>;
 
@@ -56,10 +56,11 @@ export class Trace {
 
   /** Mixes a 32-bit integer into both lanes. */
   integer(x: number): void {
-    const low = Math.imul(this.low ^ x, 0x9e3779b1);
-    this.low = (low << 13) | (low >>> 19);
-    const high = Math.imul(this.high + x, 0x85ebca6b);
-    this.high = (high << 17) | (high >>> 15);
+    const { lanes } = this;
+    const low = Math.imul(lanes[0]! ^ x, 0x9e3779b1);
+    lanes[0] = (low << 13) | (low >>> 19);
+    const high = Math.imul(lanes[1]! + x, 0x85ebca6b);
+    lanes[1] = (high << 17) | (high >>> 15);
   }
 
   /** Mixes a whole number of up to 53 bits. */
@@ -94,8 +95,9 @@ export class Trace {
       this.text(value);
     } else if (Array.isArray(value)) {
       // By index: a `for in` that has met arrays is slower with objects, too.
-      for (const item of value) if (typeof item === 'number') this.whole(item);
-      for (const item of value) this.deeply(item);
+      for (let i = 0; i < value.length; i++) if (typeof value[i] === 'number') this.whole(value[i]);
+      for (let i = 0; i < value.length; i++)
+        if (typeof value[i] !== 'number') this.deeply(value[i]);
     } else if (typeof value === 'object' && value !== null) {
       this.numbers(value);
       const fields = value as Readonly<Record<string, unknown>>;
@@ -110,19 +112,18 @@ export class Trace {
 
   /** The first 32 bits of the hash, unsigned: what a link carries. */
   prefixHash(): number {
-    return mix(mix(this.low, this.high), 1) >>> 0;
+    return mix(mix(this.lanes[0]!, this.lanes[1]!), 1) >>> 0;
   }
 
   /** 16 hex digits. */
   hash(): string {
-    const second = mix(mix(this.high, this.low), 2) >>> 0;
+    const second = mix(mix(this.lanes[1]!, this.lanes[0]!), 2) >>> 0;
     return hex(this.prefixHash()) + hex(second);
   }
 
   clone(): Trace {
     const copy = new Trace(this.texts);
-    copy.low = this.low;
-    copy.high = this.high;
+    copy.lanes.set(this.lanes);
     return copy;
   }
 }

@@ -40,7 +40,8 @@ export class LostWrites {
   /** By slot: the version each key of its service had after the replica's last step. */
   private held: Map<Key, VersionId>[];
   private memories = new Memories();
-  private stamps = new Stamps();
+  /** The stamp a version had when it first was on a replica of a Dynamo service. */
+  stamps = new Stamps();
   /** Acknowledged writes that no live replica holds, nor a descendant: lost, or about to come back. */
   private suspects = new Map<Key, Set<VersionId>>();
   /**
@@ -63,11 +64,6 @@ export class LostWrites {
 
   get list(): Growing<LostWrite> {
     return this.found;
-  }
-
-  /** The stamp a version had when it first was on a replica of a Dynamo service. */
-  stampOf(version: VersionId): HeldVersion['stamp'] | undefined {
-    return this.stamps.get(version);
   }
 
   clone(): LostWrites {
@@ -250,7 +246,7 @@ export class LostWrites {
         this.clear(version, write.op.key);
         continue;
       }
-      const holders = this.holders(write);
+      const holders = this.holders(this.slotsOf(write), write.op.key);
       if (holders.length === 0) continue;
       const replaced = holders.filter((held) => this.stamps.beats(held, version));
       // Once it is back somebody may pay on from there, before it hears of what has replaced it.
@@ -300,7 +296,7 @@ export class LostWrites {
     if (version !== null) {
       for (const safe of this.ancestry.among(suspects, version)) this.clear(safe, key);
     }
-    const holders = slots.flatMap((slot) => this.held[slot]!.get(key) ?? []);
+    const holders = this.holders(slots, key);
     const oldest = holders.reduce((a, b) => (this.stamps.beats(a, b) ? b : a));
     for (const suspect of suspects)
       if (this.stamps.beats(oldest, suspect)) this.restless.add(suspect);
@@ -315,9 +311,9 @@ export class LostWrites {
     return this.slots.get(write.service) ?? NO_SLOTS;
   }
 
-  /** What the live responsible replicas hold of the write's key. */
-  private holders(write: OperationRecord): VersionId[] {
-    return this.slotsOf(write).flatMap((slot) => this.held[slot]!.get(write.op.key) ?? []);
+  /** What the live responsible replicas hold of a key. */
+  private holders(slots: readonly Slot[], key: Key): VersionId[] {
+    return slots.map((slot) => this.held[slot]!.get(key)).filter((held) => held !== undefined);
   }
 
   private survives(write: OperationRecord): boolean {
@@ -343,8 +339,9 @@ export class LostWrites {
     if (carriage.of(write.id).some(({ fate }) => fate === 'flying')) return true;
     return this.slotsOf(write).some((slot) => {
       const { state, protocol } = watched.replicas[slot]!;
+      // Hints of writes that are in doubt are among the latest.
       return (
-        !state || protocol.hintsFor(state).some(({ version }) => version.value.id === write.id)
+        !state || protocol.hintsFor(state).findLast((hint) => hint.version.value.id === write.id)
       );
     });
   }

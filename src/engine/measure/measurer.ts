@@ -36,6 +36,7 @@ import type { FoundViolation, LostWrite, Measures, ViolationCause } from './meas
 import type { Missed, Noted } from './missed.ts';
 import { Reach } from './reach.ts';
 import { Sampler } from './sampler.ts';
+import { SessionRounds } from './session-rounds.ts';
 import type { Watched, World } from './world.ts';
 
 /** So long a read counts for freshness. */
@@ -51,7 +52,7 @@ export class Measurer implements Observer {
   private readonly slots: ReadonlyMap<string, readonly Slot[]>;
   private watched: Watched | null = null;
   private checker = new LinearizabilityChecker();
-  private sessions = new SessionChecker((a, b) => this.orderOf(a, b));
+  private sessions: SessionRounds;
   private stalenessMeter = new StalenessMeter();
   private flow = new Flow();
   private availability = new AvailabilityMeter();
@@ -76,6 +77,7 @@ export class Measurer implements Observer {
     this.slots = new Map(world.services.map(({ name, slots }) => [name, slots]));
     this.missed = missed;
     this.knowledge = knowledge;
+    this.sessions = this.inRounds(new SessionChecker((a, b) => this.orderOf(a, b)));
     this.convergence = new Convergence(world);
     this.reach = new Reach(world);
   }
@@ -87,13 +89,14 @@ export class Measurer implements Observer {
   }
 
   clone(): Measurer {
+    const sessions = this.sessions.finish();
     const copy = new Measurer(
       this.world,
       this.missed?.clone() ?? null,
       this.knowledge?.clone() ?? null,
     );
     copy.checker = this.checker.clone();
-    copy.sessions = this.sessions.clone((a, b) => copy.orderOf(a, b));
+    copy.sessions = copy.inRounds(sessions.clone((a, b) => copy.orderOf(a, b)));
     copy.stalenessMeter = this.stalenessMeter.clone();
     copy.flow = this.flow.clone();
     copy.availability = this.availability.clone();
@@ -116,7 +119,7 @@ export class Measurer implements Observer {
 
   /** How a client stands with the session guarantees. */
   session(client: ClientId): SessionStatus {
-    return this.sessions.status(client);
+    return this.sessions.finish().status(client);
   }
 
   /** When the next sample is due; what happens at that instant belongs to it. */
@@ -151,6 +154,7 @@ export class Measurer implements Observer {
 
   measures(now: Micros): Measures {
     const watched = this.attached();
+    const sessions = this.sessions.finish();
     const reads = this.recentReads.filter(({ at }) => at > now - FRESHNESS_WINDOW);
     return {
       ...this.availability.measures(this.world.sites),
@@ -162,10 +166,7 @@ export class Measurer implements Observer {
       stale: this.flow.stale,
       latency: this.flow.latency(),
       traffic: this.flow.traffic,
-      sessions: {
-        violations: this.sessions.violationCount,
-        latest: this.sessions.latest(LATEST_SESSIONS),
-      },
+      sessions: { violations: sessions.violationCount, latest: sessions.latest(LATEST_SESSIONS) },
       divergence: divergence(this.world, watched),
       hints: hintsWaiting(this.world, watched),
       freshness: { fresh: reads.filter(({ fresh }) => fresh).length, reads: reads.length },
@@ -310,7 +311,7 @@ export class Measurer implements Observer {
   /** What holds of registers alone. */
   private judge(event: HistoryEvent, record: OperationRecord): void {
     if (event.type !== 'invoke') this.measureStaleness(event, record);
-    if (this.sessions.push(event, record).length > 0) this.mark(record, MARK.session);
+    this.sessions.push(event, record);
     const inAll = this.checker.push(event);
     const later = this.sinceSwitch.get(event.service);
     const sinceSwitch = later ? later.push(event) : inAll;
@@ -347,6 +348,12 @@ export class Measurer implements Observer {
 
   private mark({ id }: OperationRecord, marks: number): void {
     this.marks.add(this.attached().history.positionOf(id)!, marks);
+  }
+
+  private inRounds(checker: SessionChecker): SessionRounds {
+    return new SessionRounds(checker, this.missed?.stamps, (record) =>
+      this.mark(record, MARK.session),
+    );
   }
 
   private orderOf(a: VersionId, b: VersionId): number | undefined {

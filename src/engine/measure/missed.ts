@@ -22,6 +22,7 @@ import { Carriage } from './carriage.ts';
 import { Causes } from './causes.ts';
 import { LostWrites } from './lost-writes.ts';
 import type { LostWrite, ViolationCause } from './measures.ts';
+import type { Stamps } from './stamps.ts';
 import type { Watched, World } from './world.ts';
 
 /** What a replica notes, as far as it may name versions or an operation. */
@@ -63,10 +64,14 @@ export class Missed {
     return this.lostWrites.list;
   }
 
+  get stamps(): Stamps {
+    return this.lostWrites.stamps;
+  }
+
   /** By the stamps servers gave: below 0 when `a` is older than `b`; undefined when unknown. */
   orderOf(a: VersionId, b: VersionId): number | undefined {
-    const first = this.lostWrites.stampOf(a);
-    const second = this.lostWrites.stampOf(b);
+    const first = this.stamps.get(a);
+    const second = this.stamps.get(b);
     return first && second && (first[0] - second[0] || first[1] - second[1]);
   }
 
@@ -130,8 +135,11 @@ export class Missed {
         this.land(now, slot, this.arriving, watched);
       }
       const changed = input.kind === 'started' || !state ? null : protocol.changed?.(state);
-      for (const version of this.lostWrites.stepped(slot, watched, changed ?? null)) {
-        this.causes.appeared(version, now);
+      // Most steps change no key.
+      if (changed?.length !== 0) {
+        for (const version of this.lostWrites.stepped(slot, watched, changed ?? null)) {
+          this.causes.appeared(version, now);
+        }
       }
     }
     this.arriving = null;

@@ -10,11 +10,14 @@ const ERA = 2 ** 45;
 export const byStamp = (a: Stamp, b: Stamp): number => a[0] - b[0] || a[1] - b[1];
 
 export class Stamps {
-  private stamps: ByOperation<Stamp>;
+  /** Null: it has none so far, and somebody relies on that. */
+  private stamps: ByOperation<Stamp | null>;
+  /** Called before what somebody relies on changes. A clone starts with nobody. */
+  beforeChange: (() => void) | null = null;
   /** Switches so far: what is stamped after one is newer than all before. */
   private eras: number;
 
-  constructor(stamps = new ByOperation<Stamp>(), eras = 0) {
+  constructor(stamps = new ByOperation<Stamp | null>(), eras = 0) {
     this.stamps = stamps;
     this.eras = eras;
   }
@@ -25,10 +28,16 @@ export class Stamps {
   }
 
   get(version: VersionId): Stamp | undefined {
-    return this.stamps.get(version);
+    return this.stamps.get(version) ?? undefined;
+  }
+
+  /** Somebody will ask for it later, and wants the answer of now. */
+  relyOn(version: VersionId): void {
+    if (this.stamps.get(version) === undefined) this.stamps.set(version, null);
   }
 
   set(version: VersionId, stamp: Stamp): void {
+    if (this.stamps.get(version) !== undefined) this.beforeChange?.();
     this.stamps.set(version, this.eras === 0 ? stamp : [stamp[0] + this.eras * ERA, stamp[1]]);
   }
 
