@@ -1,4 +1,4 @@
-/** P1, P3, P5, P10, P12: the whole engine, once it is as fast as it gets. */
+/** P1, P3, P5, P10, P12, P14: the whole engine, once it is as fast as it gets. */
 import { MODES, ANYTHING, createSimulation, trySeed } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';
 import { holdOurs } from './queue.ts';
@@ -59,6 +59,45 @@ export function observationCost(): Row {
   return measured('P5', watched! / unwatched!, {
     watchedMs: Math.round(watched!),
     unwatchedMs: Math.round(unwatched!),
+    warmUps,
+  });
+}
+
+/**
+ * A message of etcd's RawNode under the same load, in holds of our queue. Not measured here, since that takes
+ * Go: the README says how it was.
+ */
+const ETCD_HOLDS = 40;
+
+/** Messages that one replica delivered to another: etcd's library has no clients, and no others. */
+function betweenReplicas(run: Run): number {
+  let count = 0;
+  const counter = {
+    clone: () => counter,
+    delivered: ({ from, to }: { from: number; to: number }) => {
+      if (from >= 0 && to >= 0) count++;
+    },
+  };
+  const simulation = createSimulation(run, { measured: false, observers: () => [counter] });
+  simulation.runUntil(simulation.scenario.duration);
+  return count;
+}
+
+export function besideEtcd(): Row {
+  const run = freshRun(saturated(), 'cp');
+  const messages = betweenReplicas(run);
+  const contestants = [
+    () => void runToEnd(run),
+    () => void runUnwatched(run),
+    holdOurs(pendingIn(run), HOLDS),
+  ];
+  const warmUps = warmUp(contestants);
+  const [watched, unwatched, queue] = interleaved(contestants, ROUNDS);
+  const etcd = (messages * ETCD_HOLDS * queue!) / HOLDS;
+  return measured('P14', etcd / watched!, {
+    unwatched: Number((etcd / unwatched!).toPrecision(2)),
+    messagesPerSecond: Math.round((messages * 1000) / watched!),
+    etcdHoldsAssumed: ETCD_HOLDS,
     warmUps,
   });
 }

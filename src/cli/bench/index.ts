@@ -5,7 +5,14 @@ import { optionError } from '../options.ts';
 import { UsageError } from '../usage.ts';
 import { offlineCost } from './checks.ts';
 import { browserRate } from './browser.ts';
-import { crowdedCost, eventCost, observationCost, simulatedRate, swarmRate } from './engine.ts';
+import {
+  besideEtcd,
+  crowdedCost,
+  eventCost,
+  observationCost,
+  simulatedRate,
+  swarmRate,
+} from './engine.ts';
 import { frameTimes } from './frames.ts';
 import { handOverCost } from './hand-over.ts';
 import { firstLoad } from './load.ts';
@@ -31,6 +38,7 @@ const MEASURES: Partial<Record<RowName, (root: string) => Row | Promise<Row>>> =
   P11: offlineCost,
   P12: crowdedCost,
   P13: ruleWait,
+  P14: besideEtcd,
   P15: listsCost,
   P16: pageMemory,
 };

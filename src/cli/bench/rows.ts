@@ -34,6 +34,13 @@ export const GOALS = {
   P11: goal('offline linearizability', 'of a plain search', 0.1, 0.03, 'less'),
   P12: goal('a message among 31 replicas', 'of one among 5', 3, 2, 'less'),
   P13: goal('another rule at 60 s of india with 200 customers', 'ms', 1500, 100, 'less'),
+  P14: goal(
+    "saturated Raft beside etcd's RawNode, estimated",
+    'of its messages a second',
+    0.9,
+    2,
+    'more',
+  ),
   P15: goal('100,000 transactions on lists, from the file to the verdict', 's', 10, 2, 'less'),
   P16: goal('the page after ten minutes of india with 200 customers', 'MB', 300, 150, 'less'),
 } as const;

@@ -195,7 +195,6 @@ export class LostWrites {
         !view.protocol.responsible(view.state, key)
       )
         continue;
-      const elsewhere = this.isHeld(version, key, slots);
       known.set(key, version);
       if (this.ancestry.born(version)) {
         newborn = appended(newborn, version);
@@ -207,13 +206,9 @@ export class LostWrites {
       if (before !== undefined && !this.ancestry.isAncestor(before, version)) {
         this.suspectFrom(before, watched.history);
       }
-      this.replacedBy(elsewhere ? null : version, key, slots);
+      this.replacedBy(version, key, slots);
     }
     return newborn;
-  }
-
-  private isHeld(version: VersionId, key: Key, slots: readonly Slot[]): boolean {
-    return slots.some((slot) => this.held[slot]!.get(key) === version);
   }
 
   /** A stand-in has stored a hint. True when that is the first anybody holds of the version. */
@@ -287,16 +282,16 @@ export class LostWrites {
   }
 
   /**
-   * What a replica holds of a key has changed, to `version` if nobody held that before. Suspects that
+   * What a replica holds of a key has changed to `version`. If nobody else holds that, suspects that
    * it descends from are safe; those that every copy's stamp now beats are to be decided about.
    */
-  private replacedBy(version: VersionId | null, key: Key, slots: readonly Slot[]): void {
+  private replacedBy(version: VersionId, key: Key, slots: readonly Slot[]): void {
     const suspects = this.suspects.get(key);
     if (!suspects) return;
-    if (version !== null) {
+    const holders = this.holders(slots, key);
+    if (holders.indexOf(version) === holders.lastIndexOf(version)) {
       for (const safe of this.ancestry.among(suspects, version)) this.clear(safe, key);
     }
-    const holders = this.holders(slots, key);
     const oldest = holders.reduce((a, b) => (this.stamps.beats(a, b) ? b : a));
     for (const suspect of suspects)
       if (this.stamps.beats(oldest, suspect)) this.restless.add(suspect);
