@@ -33,7 +33,7 @@ test('a foreseen rule is shown by the worker that foresaw it, and so is the one 
   const root = page.locator('html');
   await expect(root).toHaveAttribute('data-foresees');
   for (const [index, mode] of (['ap', 'cp'] as const).entries()) {
-    await page.locator('.rule-choices').getByText(en.rules[mode].name).click();
+    await page.getByRole('radio', { name: en.rules[mode].name }).click();
     await expect(root).toHaveAttribute('data-traded', 'x'.repeat(index + 1));
     await expectHash(page, replayed(crowded(mode), AT).traceHash());
   }
