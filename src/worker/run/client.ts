@@ -239,7 +239,8 @@ export class EngineClient {
   private accompany(run: Run, elapsedMs: number): void {
     const { ms, operations } = this.cost;
     if (operations > UNDERSTUDIED_OPERATIONS) return this.dismiss();
-    const long = this.understudied && ms > LONG_WAY_MS;
+    // While somebody waits for another run, compiler and garbage collector need the second processor.
+    const long = this.understudied && ms > LONG_WAY_MS && !this.tapeBefore;
     if (long && !this.understudy?.alive && this.understudies < MOST_RESTARTS) {
       this.understudies++;
       this.understudy = new Understudy(this.openLine);
