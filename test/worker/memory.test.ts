@@ -1,9 +1,11 @@
 /** What a long run would hold twice is held once, and spare workers go when memory is needed. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
+import type { Simulation } from '../../src/engine/index.ts';
 import { Alike } from '../../src/worker/run/alike.ts';
 import { EngineClient } from '../../src/worker/run/client.ts';
 import type { Heard } from '../../src/worker/run/heard.ts';
+import { Keyframes } from '../../src/worker/run/keyframes.ts';
 import type { OpenLine } from '../../src/worker/run/line.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
 import { SliceReceiver, SliceSender } from '../../src/worker/run/slice-news.ts';
@@ -64,6 +66,19 @@ test.runIf(process.env['PROVE'])('a run that is played shares its history with t
   }
   now += 1000;
   expect(host.frame(END, Infinity).slice?.operations[2000]).toBe(host.ahead.operations.at(2000));
+});
+
+test('the longer the history, the fewer keyframes are kept', () => {
+  const keptAt = (length: number): number => {
+    const at = (now: number) => {
+      const copy = { now, events: now * 20_000, operations: { length }, clone: () => copy };
+      return copy as unknown as Simulation;
+    };
+    const keyframes = new Keyframes(at(0));
+    for (let now = 1; now < 100; now++) keyframes.offer(at(now), 0, () => 0);
+    return keyframes.times.length;
+  };
+  expect([0, 100_000, 200_000, 900_000].map(keptAt)).toEqual([48, 48, 24, 16]);
 });
 
 test('a worker may be silent for longer, the more history it has to tell', () => {

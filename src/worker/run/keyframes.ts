@@ -12,6 +12,9 @@ interface Keyframe {
 }
 
 const MOST_KEPT = 48;
+const FEWEST_KEPT = 16;
+/** Beyond so many operations the history needs their memory: twice as many leave room for half the copies. */
+const ROOMY = 100_000;
 /** Replaying from a keyframe to any moment before the next should take about this long. */
 const REPLAY_MS = 4;
 /**
@@ -60,7 +63,8 @@ export class Keyframes {
     const afterMs = wallMs();
     this.copyMs += (afterMs - beforeMs - this.copyMs) * 0.5;
     this.kept.push({ time: simulation.now, events: simulation.events, simulation: copy });
-    if (this.kept.length > MOST_KEPT) this.thin();
+    const most = MOST_KEPT * Math.min(1, ROOMY / simulation.operations.length);
+    while (this.kept.length > Math.max(FEWEST_KEPT, most)) this.thin();
     return afterMs;
   }
 
