@@ -47,6 +47,16 @@ export const GOALS = {
 
 export type RowName = keyof typeof GOALS;
 
+/** What is known to stand in the way of a budget; the README has the figures. */
+const WHY_MISSED: Partial<Record<RowName, string>> = {
+  P1: 'protocols and messages are plain objects: with all observers off an event costs about the budget',
+  P3: 'under Dynamo every copy of a write is followed, for lost writes and causes',
+  P5: 'every event is hashed, and every answer checked',
+  P6: 'a seek replays up to 20,000 events, which a slow or busy core does not do in time',
+  P11: 'small histories are over before the search is compiled',
+  P14: 'as P1; ours also simulates clients, disks and routes',
+};
+
 function goal(
   what: string,
   unit: string,
@@ -68,7 +78,8 @@ export function measured(
   const within = better === 'less' ? value <= budget : value >= budget;
   const rounded = Number(value.toPrecision(4));
   const row = { value: rounded, unit, budget, moonshot, met: within && also.met, details };
-  return also.met ? row : { ...row, reason: also.reason };
+  const reason = also.met ? (within ? undefined : WHY_MISSED[name]) : also.reason;
+  return reason === undefined ? row : { ...row, reason };
 }
 
 export function notMeasured(name: RowName, reason: string): Row {
