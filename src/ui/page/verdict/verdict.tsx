@@ -35,11 +35,12 @@ export function Verdict() {
   );
   const { operations, violations, verdict, agree } = slice;
   const first = violations[0];
-  const told = opening || first !== undefined;
-  const all = useMemo(
-    () => caseOf(words, scenario, told ? operations : []),
-    [words, scenario, operations, told],
-  );
+  const key = first?.key;
+  const all = useMemo(() => {
+    // A contradiction is about one key, and a crowd asks about many.
+    const told = key === undefined ? [] : operations.filter(({ op }) => op.key === key);
+    return caseOf(words, scenario, opening ? operations : told);
+  }, [words, scenario, operations, opening, key]);
   const answers = useMemo(() => answersOf(operations), [operations]);
   const order = useMemo(
     () => (verdict === 'ok' && opening ? oneOrder(operations) : null),
