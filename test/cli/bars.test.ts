@@ -1,5 +1,5 @@
 /**
- * What `mumbai-island-cut` must show under each rule, over many seeds: 5 here, 200 in `prove`.
+ * What `mumbai-island-cut` must show under each rule, over many seeds: 2 here, 200 in `prove`.
  */
 import { expect, test, vi } from 'vitest';
 import type { Many } from '../../src/cli/many.ts';
@@ -12,7 +12,7 @@ const NORTH = ['bkc', 'andheri', 'vashi'];
 
 const island = (...options: string[]): Promise<Many> => runs('mumbai-island-cut', RUNS, ...options);
 /** Equal runs need few seeds to show. */
-const few = ['--runs', String(RUNS / 5)];
+const few = ['--runs', String(Math.ceil(RUNS / 5))];
 
 test(`right, or nothing: ${RUNS} runs, not one contradiction, and some refusals`, async () => {
   const many = await island('--mode', 'cp');

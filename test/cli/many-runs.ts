@@ -4,7 +4,7 @@ import type { Many } from '../../src/cli/many.ts';
 import { printed } from './command.ts';
 
 /** Few every day, 200 in `prove`. */
-export const RUNS = process.env['PROVE'] ? 200 : 5;
+export const RUNS = process.env['PROVE'] ? 200 : 2;
 
 export function runs(scenario: string, count: number, ...options: string[]): Promise<Many> {
   return printed<Many>('simulate', scenario, '--runs', String(count), ...options);

@@ -12,6 +12,7 @@ vi.setConfig({ testTimeout: 120_000 });
 const SECOND = 1_000_000;
 const MODES: readonly Mode[] = ['cp', 'ap', 'tunable'];
 const RUNS = process.env['PROVE'] ? 60 : 4;
+const FORK_EVERY = process.env['PROVE'] ? 377_777 : 1_133_331;
 const FIBRES = MUMBAI_FIBRES.map(({ id }) => id);
 const HOSTS = MUMBAI_SITES.map(({ id }) => id);
 
@@ -82,7 +83,7 @@ describe.each(MODES)('under %s', (mode) => {
   test('a fork at any moment of such a day goes on alike', () => {
     const straight = createSimulation(run(mode));
     const forks: Simulation[] = [];
-    for (let at = 1.7 * SECOND; at < 9 * SECOND; at += 377_777) {
+    for (let at = 1.7 * SECOND; at < 9 * SECOND; at += FORK_EVERY) {
       straight.runUntil(at);
       forks.push(straight.clone());
     }

@@ -21,6 +21,7 @@ test('what seldom happens is held to its mean once there are a hundred runs', ()
 
 /** Of a system with many long runs, those for every day; `prove` makes all. */
 const EVERY_DAY: Readonly<Record<string, readonly string[]>> = {
+  merging: ['merge', 'shared-out'],
   'upi-evening': ['cut', 'storm-breaker', 'two-phase', 'hasty'],
 };
 

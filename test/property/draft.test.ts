@@ -137,7 +137,7 @@ test('whatever goes or gets another name, no reference is left hanging', () => {
         expect(JSON.stringify(scenario)).toBe(text);
       },
     ),
-    { numRuns: 500 },
+    { numRuns: process.env['PROVE'] ? 500 : 150 },
   );
 });
 

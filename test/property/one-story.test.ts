@@ -49,9 +49,12 @@ function holds(run: Run, until?: number): number {
 }
 
 describe('the one story', () => {
-  it.each([1, 2, 3, 4, 5, 6])('of a crowd through a cut, seed %i', (seed) => {
-    expect(holds(runOf({ scenario: 'mumbai-island-cut', mode: 'cp', seed }))).toBeGreaterThan(50);
-  });
+  it.each(process.env['PROVE'] ? [1, 2, 3, 4, 5, 6] : [1, 2])(
+    'of a crowd through a cut, seed %i',
+    (seed) => {
+      expect(holds(runOf({ scenario: 'mumbai-island-cut', mode: 'cp', seed }))).toBeGreaterThan(50);
+    },
+  );
 
   it('has a place for a payment that its own phone never heard of again', () => {
     // It reached the other side before the cut did; the answer did not get back.

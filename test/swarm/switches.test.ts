@@ -29,17 +29,16 @@ vi.mock(import('../../src/engine/protocol/raft/merging.ts'), async (original) =>
 vi.setConfig({ testTimeout: 3_000_000 });
 
 const SEEDS = process.env['PROVE'] ? 2000 : 40;
-const broken = (): (string | undefined)[] =>
-  Array.from({ length: SEEDS }, (_, i) => trySeed(i + 1, { ...ANYTHING, switches: 1 + (i % 3) }))
-    .filter((caught) => caught !== null)
-    .map(({ promise }) => promise);
+const ALL = Array.from({ length: SEEDS }, (_, i) => i);
+const brokenIn = (i: number): string | undefined =>
+  trySeed(i + 1, { ...ANYTHING, switches: 1 + (i % 3) })?.promise;
 
 test(`${SEEDS} random runs keep all that they promise after a switch`, () => {
   mistake.on = false;
-  expect(broken()).toEqual([]);
+  expect(ALL.flatMap((i) => brokenIn(i) ?? [])).toEqual([]);
 });
 
 test('a copy that came back and put its old balance over the new one is found', () => {
   mistake.on = true;
-  expect(broken()).toContain('linearizable');
+  expect(ALL.some((i) => brokenIn(i) === 'linearizable')).toBe(true);
 });
