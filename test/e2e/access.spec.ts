@@ -183,6 +183,7 @@ test('targets are large enough for a thumb @touch', async ({ page, isMobile }) =
 
 test('by Tab alone: every stop shows its focus, and the order is the page’s', async ({ page }) => {
   await openRun(page, runOf('ap'), 6_000_000);
+  await page.locator('.lent-play').waitFor();
   const stops: string[] = [];
   for (let press = 0; press < 60; press++) {
     await page.keyboard.press('Tab');

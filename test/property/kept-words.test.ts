@@ -22,7 +22,8 @@ const MONEY =
  * The story that the page begins with is told of a wallet, wherever somebody comes from; only payments between
  * banks are returned, taken and given.
  */
-const OF_MONEY = /^page\.(?:opening|doors)\b|^proof\.why\.returned$|^feed\.says\.calls\.acts\./;
+const OF_MONEY =
+  /^page\.(?:opening|bets|doors)\b|^proof\.why\.returned$|^feed\.says\.calls\.acts\./;
 
 const SOMEBODY = {
   who: 'Asha',

@@ -19,6 +19,8 @@ const MICROS = 4_200_000;
 /** One value for every parameter that any message takes, by its name. */
 const PARAMETERS = {
   payer: 'Asha',
+  said: '₹100',
+  right: '₹200',
   reader: 'Ravi',
   name: 'Asha',
   who: 'Asha',

@@ -20,7 +20,7 @@ it('every kind of fault and act begins as one that can run, wherever there is wh
   for (const scenario of [...BUILT_IN.filter(({ name }) => name !== 'upi-evening'), RICH]) {
     for (const kind of ACT_KINDS) {
       const next = newAct(scenario, kind, 1_000_000);
-      const needsPhone = ['move', 'invoke', 'message'].includes(kind);
+      const needsPhone = ['move', 'invoke', 'message', 'answer'].includes(kind);
       if (!next) {
         const hasOneRule = kind === 'switch' && scenario.name === 'upi';
         expect(hasOneRule || (needsPhone && scenario.clients.length === 0)).toBe(true);
