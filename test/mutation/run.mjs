@@ -21,7 +21,7 @@ import { mutantsOf, withSwitches } from './mutants.mjs';
 const FOLDERS = ['protocol', 'checker'];
 const TESTS = [
   'test/{engine,paper,pinned,trace}/**/*.test.ts',
-  'test/property/{checker,contradictions,crowd,domain,dynamo,ladder,lineage,search,weak}*.test.ts',
+  'test/property/{checker,contradictions,crowd,domain,dynamo,ladder,lineage,search,shortcuts,weak}*.test.ts',
 ];
 /** They draw thousands of runs for one number. */
 const STATISTICS = ['test/paper/{published,raft-timing,wars}.test.ts'];

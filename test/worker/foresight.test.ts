@@ -155,6 +155,16 @@ describe('a foreseen rule', () => {
     expect(begun).toEqual(['cp', 'ap']);
   });
 
+  test('whose worker dies after it was chosen comes back like any other', () => {
+    const { state, rest, choose, breakLine, until } = openAtRest();
+    rest();
+    choose('ap');
+    breakLine();
+    until((now) => now.notice?.key === 'workerReplaced' && isShown(now));
+    expect(state().run.mode).toBe('ap');
+    expectExact(state());
+  });
+
   test('whose worker dies is not missed: the rule is simulated when it is chosen', () => {
     const { state, rest, choose, breakLine, workersLeft } = openAtRest();
     rest();

@@ -54,7 +54,9 @@ const WHY_MISSED: Partial<Record<RowName, string>> = {
   P5: 'every event is hashed, and every answer checked',
   P6: 'a seek replays up to 20,000 events, which a slow or busy core does not do in time',
   P11: 'small histories are over before the search is compiled',
+  P13: 'a run that was not foreseen is simulated from its start, by code that is not yet compiled',
   P14: 'as P1; ours also simulates clients, disks and routes',
+  P16: 'the worker keeps the evidence of the checkers and keyframes, the page every operation',
 };
 
 function goal(

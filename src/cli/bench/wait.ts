@@ -92,6 +92,7 @@ export async function ruleWait(root: string): Promise<Row> {
       progressMs !== null,
     reason:
       `also: ${FORESEEN_MAX_MS} ms where it was foreseen; with the processor slowed ${SLOWER} times ` +
-      `the same, and ${SLOWED_MAX_MS} ms with progress shown where it was not`,
+      `the same, and ${SLOWED_MAX_MS} ms with progress shown where it was not` +
+      (CAN_SLOW ? '' : '; this system cannot slow a page'),
   });
 }

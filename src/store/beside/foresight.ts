@@ -165,6 +165,7 @@ export class Foresight {
     this.client = shown;
     this.aimedAt = null;
     this.told = { time: left.playhead, settled: false };
+    if (shown.hasFailed) this.fail();
     return client;
   }
 

@@ -74,6 +74,8 @@ export class EngineClient {
   /** The moment asked for last: there the run on screen stands, or it is on its way there. */
   private wanted: Micros = 0;
   cost = FREE;
+  /** The worker has given the current run up. */
+  hasFailed = false;
   private understudied: boolean;
   private understudy: Understudy | null = null;
   /** How many came since the last worker: where memory is too short for two, they die. */
@@ -139,7 +141,7 @@ export class EngineClient {
     this.send(tape, this.runId);
   }
 
-  /** From now on the worker simulates only what frames need, and nothing ahead. */
+  /** From now on the worker simulates only when a frame is asked for. */
   rest(): void {
     this.post({ type: 'rest', runId: this.runId });
   }
@@ -148,12 +150,13 @@ export class EngineClient {
   relieve(other: EngineClient, tape: Tape): void {
     [this.heard, other.heard] = [other.heard, this.heard];
     [this.understudied, other.understudied] = [other.understudied, this.understudied];
-    [this.watching, other.watching] = [other.watching, this.watching];
+    this.watching = other.watching;
     this.looked = other.looked;
     this.dropBefore();
     this.elsewhere = other.tapeBefore ?? other.tape;
     this.studies.clear();
     this.retape(tape);
+    other.attend({ feed: false, inside: false });
     other.dismiss();
     other.rest();
   }
@@ -301,6 +304,7 @@ export class EngineClient {
 
   private present(hosted: Hosted, message: ToWorker): void {
     this.current = hosted;
+    this.hasFailed = false;
     this.wanted = hosted.tape.playhead;
     this.answered = this.question;
     this.frameAsked = false;
@@ -367,6 +371,7 @@ export class EngineClient {
         return;
       case 'trouble':
         this.loading = this.frameAsked = false;
+        this.hasFailed = true;
         this.answered = this.question;
         this.heard.onRunFailed(message.detail, message.why);
         return;
