@@ -138,6 +138,10 @@ describe('the opening’s bets', () => {
     house.until(({ facts }) => Boolean(facts?.asha?.outcome));
     await screen.findByText('You said: Yes. The run says: No.', {}, SOON);
     expect(screen.queryByRole('group', { name: 'Will it be paid?' })).toBeNull();
+    const facts = house.state().facts!;
+    const asha = { ...facts.asha!, outcome: 'unknown' } as const;
+    act(() => house.theatre.app.store.setState({ facts: { ...facts, asha } }));
+    expect(screen.queryByText(/The run says/)).toBeNull();
     goOn('verdict');
     await bet('What will be left?', '₹200');
     goOn('settled');

@@ -56,7 +56,7 @@ async function heapsOf({ browser }: BuiltPage, page: Page): Promise<number[]> {
   return heaps;
 }
 
-export async function held(built: BuiltPage, mode: Mode, playhead: Micros): Promise<number[]> {
+async function held(built: BuiltPage, mode: Mode, playhead: Micros): Promise<number[]> {
   const page = await openCrowded(built, crowded(mode), playhead);
   const heaps = await heapsOf(built, page);
   await page.close();

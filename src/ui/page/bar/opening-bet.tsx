@@ -26,8 +26,9 @@ function betAt({ beat, facts }: Story): Bet | null {
   if (!facts) return null;
   if (beat === 'refused') {
     const outcome = facts.asha?.outcome ?? null;
-    const right = outcome === null ? null : outcome === 'ok';
-    return { ask: 'paid', isOpen: right === null, options: [true, false], right };
+    // Pending is neither yes nor no.
+    const right = outcome === null || outcome === 'unknown' ? null : outcome === 'ok';
+    return { ask: 'paid', isOpen: outcome === null, options: [true, false], right };
   }
   const [before, his] = [facts.check?.left ?? null, facts.ravi?.amount];
   if (beat === 'rule' || before === null || his === undefined) return null;
