@@ -1,5 +1,5 @@
 /** Lessons in a real browser: by keyboard, by roles alone, at each size, made and shared, and on paper. */
-import type { Page } from '@playwright/test';
+import type { Page, Route } from '@playwright/test';
 import { LESSONS } from '../../src/engine/index.ts';
 import { fragmentOf } from '../../src/store/lesson/links.ts';
 import { loadLearn } from '../../src/words/load-learn.ts';
@@ -29,6 +29,21 @@ test('the link of a solution is judged again by the page’s worker', async ({ p
   await expect(page.getByRole('listitem').first()).toContainText('Taken for Asha: ₹400');
 });
 
+test('free play’s controls are gone while a lesson is fetched, and back if that fails', async ({
+  page,
+}) => {
+  await speak(page, 'en', true);
+  const asked = new Promise<Route>((resolve) => {
+    void page.route(/assets\/lesson-[\w-]{8}\.css$/, resolve);
+  });
+  await page.goto('/?learn');
+  await button(page, 'Start here').click();
+  const route = await asked;
+  await expect(button(page, 'Asha: pay ₹400')).toBeHidden();
+  await route.abort();
+  await expect(button(page, 'Asha: pay ₹400')).toBeVisible();
+});
+
 test('the first lesson by keyboard alone @prove', async ({ page }) => {
   const enter = async (name: string): Promise<void> => {
     await expect(button(page, name)).toBeVisible();
@@ -37,7 +52,8 @@ test('the first lesson by keyboard alone @prove', async ({ page }) => {
   await page.goto('/?learn');
   await tabTo(page, 'Start here');
   await page.keyboard.press('Enter');
-  await enter('Asha: pay ₹100');
+  await expect(button(page, 'Asha: pay ₹100')).toBeFocused();
+  await page.keyboard.press('Enter');
   await expect(text(page, /Her payment went to the leader/)).toBeVisible();
   await enter('Next');
   await expect(text(page, /Andheri is alone/)).toBeVisible();

@@ -100,6 +100,19 @@ function SystemPlace() {
 
 const loadLesson = () => import('../page/lesson/lesson.tsx');
 
+/** The open lesson's parts of the page; `awaited` while they are being fetched. */
+function useLesson() {
+  const { cannotOpen } = useActions();
+  const learning = useApp((state) => state.lesson !== null);
+  const [failed, setFailed] = useState(false);
+  const fail = useCallback(() => {
+    setFailed(true);
+    cannotOpen();
+  }, [cannotOpen]);
+  const loaded = useLate(learning ? loadLesson : null, fail);
+  return { lesson: learning && loaded, awaited: learning && !loaded && !failed };
+}
+
 const BEFORE_VERDICT: readonly (Beat | null)[] = ['hello', 'agree', 'cut', 'parted', 'ask'];
 const BEFORE_RULE: readonly (Beat | null)[] = [...BEFORE_VERDICT, 'refused'];
 
@@ -123,9 +136,7 @@ function Stage({ map }: { readonly map: ReactNode }) {
   const replaying = useApp((state) => state.replaying);
   const comparing = useApp((state) => state.lanes.length > 0);
   const beside = useLate(comparing ? loadLanes : null, useActions().cannotOpen);
-  const learning = useApp((state) => state.lesson !== null);
-  const loaded = useLate(learning ? loadLesson : null, useActions().cannotOpen);
-  const lesson = learning && loaded;
+  const { lesson, awaited } = useLesson();
   const place = (
     <div className="map">
       {map}
@@ -140,6 +151,7 @@ function Stage({ map }: { readonly map: ReactNode }) {
       className="stage"
       data-opening={beat === null ? undefined : ''}
       data-beat={beat ?? 'free'}
+      data-awaited={awaited ? '' : undefined}
       data-rewinding={rewinding ? '' : undefined}
       data-blank={replaying === 'blank' || wordless === true ? '' : undefined}
       data-before={replaying !== null && replaying !== 'blank' ? '' : undefined}
