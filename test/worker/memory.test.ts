@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Simulation } from '../../src/engine/index.ts';
-import { Alike } from '../../src/worker/run/alike.ts';
 import { EngineClient } from '../../src/worker/run/client.ts';
 import type { Heard } from '../../src/worker/run/heard.ts';
 import { Keyframes } from '../../src/worker/run/keyframes.ts';
 import type { OpenLine } from '../../src/worker/run/line.ts';
+import { NUMBERS } from '../../src/worker/run/packed.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
 import { SliceReceiver, SliceSender } from '../../src/worker/run/slice-news.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
@@ -29,11 +29,11 @@ function sliceAt(time: number, run = RUN) {
 }
 
 test('records that share what is equal in them are equal to what they were', () => {
-  const { operations } = sliceAt(ms(4000));
-  const arrived = structuredClone(operations);
-  const alike = new Alike();
-  for (const record of arrived) alike.share(record);
-  expect(arrived).toStrictEqual(structuredClone(operations));
+  const [sender, receiver] = [new SliceSender(), new SliceReceiver()];
+  receiver.unpack(structuredClone(sender.pack(sliceAt(ms(3000)), RUN)));
+  const slice = sliceAt(ms(4000));
+  const arrived = receiver.unpack(structuredClone(sender.pack(slice, RUN))).operations;
+  expect(JSON.stringify(arrived)).toBe(JSON.stringify(slice.operations));
   const reads = arrived.map(({ op }) => op).filter(({ f }) => f === 'read');
   expect(reads.length).toBeGreaterThan(50);
   expect(new Set(reads).size).toBe(new Set(reads.map(({ key }) => key)).size);
@@ -46,7 +46,8 @@ test('another copy of a run sends only what is new in it, another run all that d
   const later = sliceAt(ms(3500));
   const news = sender.pack(later, RUN);
   const ended = early.operations.filter(({ outcome }) => outcome !== null).length;
-  expect(news.operations.changed.length).toBeLessThanOrEqual(later.operations.length - ended);
+  expect(news.operations.changed).toEqual([]);
+  expect(news.packed.numbers.length / NUMBERS).toBeLessThanOrEqual(later.operations.length - ended);
   expect(receiver.unpack(news)).toEqual(later);
   const whole = { ...RUN, interventions: [] };
   const other = sliceAt(ms(3500), whole);

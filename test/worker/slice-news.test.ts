@@ -6,10 +6,12 @@ import type {
   Intervention,
   LostWrite,
   OperationRecord,
+  Reply,
   Simulation,
 } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { restingSlice } from '../../src/store/run/initial.ts';
+import { NUMBERS, Packer, Unpacker } from '../../src/worker/run/packed.ts';
 import { SliceReceiver, SliceSender } from '../../src/worker/run/slice-news.ts';
 import type { SliceNews } from '../../src/worker/run/slice-news.ts';
 import type { Slice } from '../../src/worker/run/slice-types.ts';
@@ -61,11 +63,11 @@ const lossOf = (version: number, at: number): LostWrite => ({
   cause: 'concurrent-lww',
 });
 
-/** Items of a slice that travelled: all lists and the marks. */
-const travelled = ({ operations, violations, lostWrites, meters }: SliceNews): number =>
-  [operations, violations, lostWrites, meters.marks].reduce(
+/** Items of a slice that travelled: all lists. */
+const travelled = ({ operations, packed, violations, lostWrites }: SliceNews): number =>
+  [operations, violations, lostWrites].reduce(
     (n, list) => n + list.changed.length,
-    0,
+    packed.numbers.length / NUMBERS,
   );
 
 /** Lists that grow, whose items are replaced, and that are now and then cut back by seeking. */
@@ -158,9 +160,9 @@ test('a crowd: at every step the page has the whole slice, and only what is new 
   for (const list of [violations, lostWrites]) expect(list.length).toBeGreaterThan(50);
   expect(meters.marks.length).toBe(operations.length);
   expect(meters.marks.some((mark) => (mark & MARK.stale) !== 0)).toBe(true);
-  // An operation twice and its mark twice (begun, ended); what was found, once, or it was refined.
+  // An operation twice (begun, ended); what was found, once, or it was refined.
   expect(sent).toBeLessThanOrEqual(
-    4 * operations.length + 2 * (violations.length + lostWrites.length),
+    2 * operations.length + 2 * (violations.length + lostWrites.length),
   );
   // Nothing happened: nothing travels, and what the page has is what it had.
   sent = 0;
@@ -175,4 +177,36 @@ test('a crowd: at every step the page has the whole slice, and only what is new 
   expect(early!.intervene(hand)).toBeNull();
   for (let at = ms(4000); at <= ms(7000); at += ms(200)) show(early!, at);
   show(simulation, ms(9000));
+});
+
+test('every kind of answer arrives as it was, field for field, packed or not', () => {
+  const answeredBy = [1, 2];
+  const replies: readonly Reply[] = [
+    { outcome: 'ok', answeredBy },
+    { outcome: 'ok', seen: { id: 0, data: null }, answeredBy, age: 7 },
+    { outcome: 'ok', data: -3, answeredBy, seen: { id: 2 ** 44 + 1, data: 0 } },
+    { outcome: 'failed', why: 'no-quorum', answeredBy, gathered: { have: 1, of: 3, need: 2 } },
+    { outcome: 'ok', data: 1, is: ['a'], answeredBy },
+    { outcome: 'ok', seen: { id: 1, data: 1, is: ['a'] }, answeredBy },
+    { outcome: 'ok', seen: { id: 1, data: 1, mark: 9 }, answeredBy },
+  ];
+  const items = replies.map((reply, at): [number, OperationRecord] => {
+    const { outcome, why, seen, data } = reply;
+    return [at, { ...record(at, 5), byHand: at === 1, outcome, reply, why, seen, data }];
+  });
+  const { packed, rest } = structuredClone(new Packer().pack(items));
+  expect(rest).toHaveLength(3);
+  expect([...new Unpacker().unpack(packed), ...rest]).toStrictEqual(items);
+});
+
+test('where nothing repeats, templates are bounded and no record is lost', () => {
+  const items = Array.from({ length: 21_000 }, (_, at): [number, OperationRecord] => [
+    at,
+    { ...record(at, -1), op: { f: 'read', key: `wallet-${at}` } },
+  ]);
+  const { packed, rest } = new Packer().pack(items);
+  expect(packed.templates).toHaveLength(20_000);
+  const arrived = [...new Unpacker().unpack(packed), ...rest];
+  expect(arrived.every(([at, { op }], i) => at === i && op.key === `wallet-${i}`)).toBe(true);
+  expect(arrived).toHaveLength(items.length);
 });

@@ -156,7 +156,7 @@ export class Lane implements App {
     const playhead = this.ports.playhead();
     this.answer = told;
     if (hand) this.view.client.act(playhead, [hand]);
-    else this.view.client.mend(playhead);
+    else this.view.client.revise('mend', playhead);
   }
 
   /** Another worker has the tape: the way to the playhead once more. */

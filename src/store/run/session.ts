@@ -158,7 +158,7 @@ export class Session {
 
   /** Whether it acts, see `act`: ends everything that is broken at the playhead. */
   mend(): boolean {
-    return this.carryOut(() => this.client.mend(this.playhead));
+    return this.carryOut(() => this.client.revise('mend', this.playhead));
   }
 
   /** What a hand did in a run beside this one, here as well. */
@@ -167,11 +167,11 @@ export class Session {
   }
 
   undo(): void {
-    this.carryOut(() => this.client.undo(this.playhead));
+    this.carryOut(() => this.client.revise('undo', this.playhead));
   }
 
   redo(): void {
-    this.carryOut(() => this.client.redo(this.playhead));
+    this.carryOut(() => this.client.revise('redo', this.playhead));
   }
 
   /** Does it if a hand may act now; what stood before it is remembered. */

@@ -1,9 +1,16 @@
+import { memo } from 'react';
 import type { Washes } from '../../view/wash.ts';
 import type { MapLayout } from '../../view/layout.ts';
 import { pathOf } from '../../view/geometry.ts';
 
 /** Fill patterns of the groups; `ids` keeps two maps on a page apart. */
-export function MapPatterns({ layout, ids }: { layout: MapLayout; ids: string }) {
+export const MapPatterns = memo(function MapPatterns({
+  layout,
+  ids,
+}: {
+  layout: MapLayout;
+  ids: string;
+}) {
   const size = 0.62 * layout.unit;
   const { x, y } = layout.origin;
   // Textures move with the land, but are woven as fine as ever.
@@ -35,7 +42,7 @@ export function MapPatterns({ layout, ids }: { layout: MapLayout; ids: string })
       ))}
     </defs>
   );
-}
+});
 
 export const patternFill = (ids: string, pattern: 1 | 2 | 3): string | null =>
   pattern === 1 ? `url(#${ids}-stripes)` : pattern === 3 ? `url(#${ids}-dots)` : null;
@@ -62,7 +69,7 @@ function Wash({ ids, land, pattern, area }: Washes['areas'][number] & { ids: str
 }
 
 /** Sea, land, washes and the seam, bottom up. `half`: only a preview while drawing. */
-export function MapLand({
+export const MapLand = memo(function MapLand({
   layout,
   washes,
   half,
@@ -114,4 +121,4 @@ export function MapLand({
         ))}
     </>
   );
-}
+});

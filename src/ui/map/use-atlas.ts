@@ -39,6 +39,14 @@ const country = late(async (): Promise<AtlasOf> => {
 const mapFor = (scenario: Scenario) =>
   isAcrossIndia(scenario) && !isAroundMumbai(scenario) ? country : city;
 
+/** All of a scenario but its rules and its crowd, which no atlas shows. */
+const drawnOf = ({ services, clients, ...rest }: Scenario): string =>
+  JSON.stringify([
+    rest,
+    Object.entries(services).map(([id, { hosts }]) => [id, hosts]),
+    clients.filter(({ workload }) => workload === undefined),
+  ]);
+
 export function useAtlas(scenario: Scenario): SignedAtlas {
   const map = isDrawnStage(scenario) ? home : mapFor(scenario);
   const atlasOf = map.now();
@@ -51,5 +59,8 @@ export function useAtlas(scenario: Scenario): SignedAtlas {
         .then((come) => setFetched(() => come))
         .catch(() => undefined);
   }, [map, atlasOf]);
-  return useMemo(() => atlasOf?.(scenario) ?? SEA, [atlasOf, scenario]);
+  const drawn = useMemo(() => drawnOf(scenario), [scenario]);
+  // Under another rule the map is not laid out again.
+  // oxlint-disable-next-line react/exhaustive-deps
+  return useMemo(() => atlasOf?.(scenario) ?? SEA, [atlasOf, drawn]);
 }

@@ -40,7 +40,8 @@ export function answeredRows(words: Messages, state: Seen): readonly AnsweredRow
   }
   // By where people were when they asked: a city's customers use any of its copies.
   const cityOf = cityIn(scenario);
-  const rows = counted(state, ({ place }) => cityOf(scenario.sites[place]?.id ?? ''));
+  const byPlace = scenario.sites.map(({ id }) => cityOf(id));
+  const rows = counted(state, ({ place }) => byPlace[place]);
   const places = scenario.clients.map(({ id, site }) => {
     const { [id]: movedTo } = slice.faults.moved;
     return cityOf(scenario.hosts.find((host) => host.id === movedTo)?.site ?? site);

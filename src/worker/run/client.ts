@@ -156,6 +156,8 @@ export class EngineClient {
     this.elsewhere = other.tapeBefore ?? other.tape;
     this.studies.clear();
     this.retape(tape);
+    // It has the run: the frame is made while the page still answers the press.
+    this.askFrame(tape.playhead, true);
     other.attend({ feed: false, inside: false });
     other.dismiss();
     other.rest();
@@ -167,29 +169,26 @@ export class EngineClient {
    */
   ask(time: Micros, sought: boolean): boolean {
     if (this.asking || this.acting || !this.line) return false;
+    this.askFrame(time, sought);
+    return true;
+  }
+
+  private askFrame(time: Micros, sought: boolean): void {
     const { spare, runId } = this;
     this.wanted = time;
     this.frameAsked = true;
     this.spare = null;
     const transfer = spare?.buffer instanceof ArrayBuffer ? [spare.buffer] : [];
-    this.line.post({ type: 'frame', runId, time, sought, spare }, transfer);
-    return true;
+    this.line?.post({ type: 'frame', runId, time, sought, spare }, transfer);
   }
 
   act(time: Micros, hands: readonly Hand[]): void {
     this.post({ type: 'act', runId: this.runId, question: ++this.question, time, hands });
   }
 
-  undo(time: Micros): void {
-    this.post({ type: 'undo', runId: this.runId, question: ++this.question, time });
-  }
-
-  redo(time: Micros): void {
-    this.post({ type: 'redo', runId: this.runId, question: ++this.question, time });
-  }
-
-  mend(time: Micros): void {
-    this.post({ type: 'mend', runId: this.runId, question: ++this.question, time });
+  /** The acts that need nothing but their moment. */
+  revise(type: 'undo' | 'redo' | 'mend', time: Micros): void {
+    this.post({ type, runId: this.runId, question: ++this.question, time });
   }
 
   /** Takes over what hands did in another run of the experiment. */

@@ -4,8 +4,9 @@
  * a crowd's thousands five times a second.
  */
 import type { FoundViolation, LostWrite, OperationRecord, Run } from '../../engine/index.ts';
-import { Alike } from './alike.ts';
-import type { Meters, Slice } from './slice-types.ts';
+import { Packer, Unpacker } from './packed.ts';
+import type { Packed } from './packed.ts';
+import type { Slice } from './slice-types.ts';
 
 /** How a list differs from the one in the last slice sent. */
 export interface ListNews<T> {
@@ -14,19 +15,17 @@ export interface ListNews<T> {
   readonly changed: readonly (readonly [number, T])[];
 }
 
-export interface SliceNews extends Omit<
-  Slice,
-  'operations' | 'violations' | 'lostWrites' | 'meters'
-> {
+export interface SliceNews extends Omit<Slice, keyof Lists> {
+  /** Those that are not among the `packed`. */
   readonly operations: ListNews<OperationRecord>;
+  readonly packed: Packed;
   readonly violations: ListNews<FoundViolation>;
   readonly lostWrites: ListNews<LostWrite>;
-  readonly meters: Omit<Meters, 'marks'> & { readonly marks: ListNews<number> };
 }
 
 export function newsOf<T>(
-  sent: ArrayLike<T>,
-  now: ArrayLike<T>,
+  sent: readonly T[],
+  now: readonly T[],
   isAlike?: (sent: T | undefined, now: T) => boolean,
 ): ListNews<T> {
   const changed: [number, T][] = [];
@@ -43,24 +42,16 @@ export function newsOf<T>(
 export function brought<T>(before: readonly T[], { length, changed }: ListNews<T>): readonly T[] {
   if (changed.length === 0 && length === before.length) return before;
   const now = before.slice(0, length);
+  // A write far beyond its end would turn the array into a hash table.
+  now.length = length;
   for (const [at, item] of changed) now[at] = item;
   return now;
 }
 
-function broughtBytes(before: Uint8Array, { length, changed }: ListNews<number>): Uint8Array {
-  if (changed.length === 0 && length === before.length) return before;
-  const now = new Uint8Array(length);
-  now.set(before.subarray(0, length));
-  for (const [at, byte] of changed) now[at] = byte;
-  return now;
-}
-
 /** What both ends keep of the last slice. */
-interface Lists extends Pick<Slice, 'operations' | 'violations' | 'lostWrites'> {
-  readonly marks: Uint8Array;
-}
+type Lists = Pick<Slice, 'operations' | 'violations' | 'lostWrites'>;
 
-const EMPTY: Lists = { operations: [], violations: [], lostWrites: [], marks: new Uint8Array() };
+const EMPTY: Lists = { operations: [], violations: [], lostWrites: [] };
 
 /** Within one run an operation is open or ended, and no more: whichever copy of the run has simulated it. */
 const isAsFar = (sent: OperationRecord | undefined, now: OperationRecord): boolean =>
@@ -69,7 +60,7 @@ const isAsFar = (sent: OperationRecord | undefined, now: OperationRecord): boole
 /** The worker's end; one per hosted run. */
 export class SliceSender {
   private sent = EMPTY;
-
+  private readonly packer = new Packer();
   private run: Run | undefined;
 
   /** `run`: what it is a slice of, the same object until hands act. */
@@ -77,35 +68,34 @@ export class SliceSender {
     const isAlike = run && run === this.run ? isAsFar : undefined;
     this.run = run;
     const { sent } = this;
-    const { operations, violations, lostWrites, meters } = slice;
-    const { marks } = meters;
-    this.sent = { operations, violations, lostWrites, marks };
+    const { operations, violations, lostWrites } = slice;
+    this.sent = { operations, violations, lostWrites };
+    const { length, changed } = newsOf(sent.operations, operations, isAlike);
+    const { packed, rest } = this.packer.pack(changed);
     return {
       ...slice,
-      operations: newsOf(sent.operations, operations, isAlike),
+      operations: { length, changed: rest },
+      packed,
       violations: newsOf(sent.violations, violations),
       lostWrites: newsOf(sent.lostWrites, lostWrites),
-      meters: { ...meters, marks: newsOf(sent.marks, marks) },
     };
   }
 }
 
-/** From so many operations on, memory matters more than the time it takes to save it. */
-const MANY = 35_000;
-
 /** The page's end. A new sender tells everything, so nothing of another run is left. */
 export class SliceReceiver {
   private lists = EMPTY;
-  private readonly alike = new Alike();
+  private readonly unpacker = new Unpacker();
 
-  unpack(news: SliceNews): Slice {
+  unpack({ packed, ...news }: SliceNews): Slice {
     const { lists } = this;
-    for (const [at, record] of news.operations.changed) if (at >= MANY) this.alike.share(record);
-    const operations = brought(lists.operations, news.operations);
-    const violations = brought(lists.violations, news.violations);
-    const lostWrites = brought(lists.lostWrites, news.lostWrites);
-    const marks = broughtBytes(lists.marks, news.meters.marks);
-    this.lists = { operations, violations, lostWrites, marks };
-    return { ...news, operations, violations, lostWrites, meters: { ...news.meters, marks } };
+    const { length, changed } = news.operations;
+    const all = [...this.unpacker.unpack(packed), ...changed];
+    this.lists = {
+      operations: brought(lists.operations, { length, changed: all }),
+      violations: brought(lists.violations, news.violations),
+      lostWrites: brought(lists.lostWrites, news.lostWrites),
+    };
+    return { ...news, ...this.lists };
   }
 }
