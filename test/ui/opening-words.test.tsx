@@ -143,7 +143,7 @@ describe('the opening’s bets', () => {
     act(() => house.theatre.app.store.setState({ facts: { ...facts, asha } }));
     expect(screen.queryByText(/The run says/)).toBeNull();
     goOn('verdict');
-    await bet('What will be left?', '₹200');
+    await bet('Left in the end?', '₹200');
     goOn('settled');
     await screen.findByText('You were right: ₹200.', {}, SOON);
   });

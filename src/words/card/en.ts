@@ -41,7 +41,7 @@ export const en = {
     questions: {
       example: [
         'Explain CAP with an example.',
-        'Five station boards, one broken cable. The board that is cut off can say “please wait”, or show the last it heard. The first is never wrong but sometimes silent; the second always answers but may be old. While the cable is broken, no board is both always right and always answering.',
+        'Five station boards, one broken cable: a partition, P. The board that is cut off can say “please wait”: never wrong, but silent. That is consistency, C. Or it shows the last it heard: always an answer, but perhaps old. That is availability, A. While the cable is broken, no board has both.',
       ],
       shop: [
         'CP or AP for a shop?',

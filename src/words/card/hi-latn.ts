@@ -49,7 +49,7 @@ export const hiLatn: CardMessages = {
     questions: {
       example: [
         'CAP ko example se samjhaiye.',
-        'Paanch station boards, ek tooti cable. Jo board alag ho gaya, woh ya “rukiye” kahega, ya aakhri suni khabar dikhayega. Pehla kabhi galat nahi, par kabhi chup rehta hai. Doosra hamesha jawab deta hai, par purana ho sakta hai. Cable tooti ho, toh hamesha sahi aur hamesha jawab, dono nahi milte.',
+        'Paanch station boards, ek tooti cable: yeh partition hai, P. Jo board alag ho gaya, woh “rukiye” kahe, toh galat kabhi nahi, par chup hai. Yeh consistency hai, C. Aakhri suni khabar dikhaye, toh jawab hamesha milega, par shayad purana. Yeh availability hai, A. Cable tooti ho, toh dono saath nahi milte.',
       ],
       shop: [
         'Online dukaan ke liye CP ya AP?',

@@ -46,7 +46,7 @@ const readings = {
   paid: [() => 'Payments confirmed', 'Payments of all phones that were told: Paid.'],
   waiting: [() => 'Phones still waiting', 'Taps that have no answer yet.'],
   placesSelling: [() => 'Places that sell', 'Places where at least one sale was confirmed.'],
-  oversold: [() => 'Promised twice', 'What was confirmed beyond all there was.'],
+  oversold: [() => 'Sold beyond the stock', 'What was confirmed beyond all there was.'],
   'write.p50Ms': [
     () => 'A payment takes',
     'The median of all confirmed payments, from tap to answer.',

@@ -44,7 +44,7 @@ export const hiLatn: LearnMessages = {
     paid: [() => 'Confirm hue payments', 'Sab phones ke woh payments jin par Paid dikha.'],
     waiting: [() => 'Wait kar rahe phones', 'Taps jinka jawab abhi nahi aaya.'],
     placesSelling: [() => 'Bechne wale sheher', 'Jahan kam se kam ek sale confirm hui.'],
-    oversold: [() => 'Do baar biki', 'Jitna tha, usse upar kitna confirm hua.'],
+    oversold: [() => 'Stock se zyada biki', 'Jitna tha, usse upar kitna confirm hua.'],
     'write.p50Ms': [
       () => 'Ek payment ka time',
       'Sab confirm hue payments ka median, tap se jawab tak.',

@@ -3,10 +3,11 @@ export const en = {
   refuse: {
     title: 'Right, or nothing',
     aim: 'It refuses where it must, and only there',
-    five: 'Five copies keep one wallet. Three must agree before anybody is answered. Let Asha pay.',
+    five: 'Five copies of one wallet must tell one story: consistency, CAP’s C. So three agree before anybody is answered. Let Asha pay.',
     agreed:
       'Her payment went to the leader, the copy with the flag. Once three had it, she was told: Paid.',
-    cutOff: 'Now two cables break, and Andheri is alone. Ravi’s phone uses Andheri.',
+    cutOff:
+      'Two cables break: a partition, CAP’s P. Andheri is alone, and Ravi’s phone uses Andheri.',
     bothTry: 'Ravi pays, then Asha. There is money for both.',
     whoIsPaid: 'Whose payment goes through?',
     nobody: 'Nobody’s: the network is cut',
@@ -23,10 +24,10 @@ export const en = {
     title: 'Always an answer',
     aim: 'A confirmed payment can vanish',
     otherRule:
-      'The other rule: whichever copy is asked answers from what it knows. Cut the south off.',
+      'The other rule: whichever copy is asked answers from what it knows. That is availability, CAP’s A. Cut the south off.',
     bothPay: 'The wallet holds ₹500. Asha pays ₹400 in the south, Ravi ₹300 in the north.',
     bothPaid: 'Both are told: Paid. That is ₹700 out of ₹500, and neither side knows.',
-    repaired: 'The south says ₹100, the north ₹200. Now the cables are repaired.',
+    repaired: 'The south says ₹100, the north ₹200. Next, the cables are repaired.',
     whatIsLeft: 'What will be in the wallet?',
     minus200: 'Minus ₹200: both count',
     rs100: '₹100: who paid first wins',
@@ -43,6 +44,7 @@ export const en = {
     cutPayRepair: 'Cut, let both pay, repair.',
     withoutCut: 'Lose one again, without cutting anything.',
     quickly: 'Let Ravi pay while Asha’s payment is still on its way to him.',
+    inTransit: 'No cut was needed. Each copy said yes before it had heard of the other payment.',
     earlierWins:
       'Time stamps come from each machine’s own clock. The south is cut off: make the earlier payment wipe out the later one.',
     clockAhead: 'Put the south’s clock ahead. Let Asha pay, then Ravi. Repair.',
@@ -55,7 +57,7 @@ export const en = {
     threeCities: 'People in three cities like one post. Cut the cities apart, and watch the signs.',
     short:
       'Every tap is answered. Each city misses the likes of the other two, and nobody is harmed.',
-    repaired: 'Each city has a different number. Now the cables are repaired.',
+    repaired: 'Each city has a different number. Next, the cables are repaired.',
     howManyLost: 'How many likes will be lost?',
     twoCities: 'Those of two cities',
     sameInstant: 'A few: those of the same instant',
@@ -65,7 +67,7 @@ export const en = {
     noOrder:
       'Adding does not care who was first. Signs differ only by new likes that are still on their way.',
     keptApart:
-      'Each city’s count is kept, and all are added. Signs differ only by new likes that are still on their way.',
+      'Each city’s count is kept, and all are added. People go on liking, so the total has grown, and signs differ a little.',
     seats:
       'Three cities sell 90 seats. Cut apart, each thinks it has all 90. Keep all three selling, but no seat twice.',
     how: 'The seats are',
@@ -85,7 +87,7 @@ export const en = {
     guesses:
       'The same cut, but boards may guess. Borivali shows the last it heard. Guessing is never silent.',
     controlOff:
-      'Boards must agree again. This time the line breaks south of Dadar. The control room, behind the cut, goes on announcing.',
+      'Back to right-or-nothing. This time the line breaks south of Dadar. The control room, behind the cut, goes on announcing.',
     whatAtDadar: 'What will Dadar show?',
     rightTime: 'The right time: the boards agree',
     pleaseWait: 'Wait',
@@ -100,17 +102,18 @@ export const en = {
     'say-how-old': 'Says how old',
     between: 'There is something between waiting and guessing.',
     thenWaits:
-      'At first the boards answered, and said how old their news was. By now it is too old, so they say: wait.',
+      'At first boards answered, and said how old their news was. Now both sides say wait: either may have missed an announcement.',
     tooOld: 'Everybody is answered, but the news gets older and older, and nobody is warned.',
     afterwards:
-      'Consistent means one story, not the truth. A board that says how old its news is, like these, answers honestly.',
+      'Consistent means one story, not the truth. These boards answer honestly: each says how long ago it last heard the other side.',
   },
   pending: {
     title: 'Pending',
     aim: 'Neither yes nor no',
     tap: 'Asha pays ₹200 in the south. 15 ms after her tap the cables break.',
     notTaken: 'Her phone says Pending. Ravi, in the north, sees ₹600: nothing was taken.',
-    later: 'The same tap, but the cables break 25 ms later. Her phone will say Pending again.',
+    later:
+      'Asha pays ₹200 again, but the cables break after 40 ms, not 15. Her phone will say Pending again.',
     whatDoesRaviSee: 'What will Ravi see?',
     rs600: '₹600, as before',
     rs400: '₹400',
@@ -121,7 +124,8 @@ export const en = {
     twice: 'Your turn: make Asha pay twice for one ₹200 basket.',
     again: 'Cut once her payment has reached BKC. After Pending, repair. What do people do then?',
     tooEarly: 'Too early: her payment never arrived. Start again, and cut a moment later.',
-    justRight: '₹200 was taken, and she sees Pending. Repair the cables. What do people do next?',
+    justRight:
+      '₹200 was taken, and she sees Pending. Once the cables are repaired, do what people do: pay again.',
     tooLate:
       'She was told Paid for all that was taken. Start again, and cut just as her payment reaches BKC.',
     afterwards: 'Pending means: it may have happened. Ask what became of it; do not pay again.',
@@ -250,7 +254,7 @@ export const en = {
     no: 'No',
     notGuessed: 'Her copy cannot ask a majority. It refuses rather than guess.',
     otherRule: 'Same cut, same taps, under “Always an answer”. Both are told: Paid.',
-    repaired: 'Under “Always an answer”, ₹700 was paid from ₹500. Now the cables are repaired.',
+    repaired: 'Under “Always an answer”, ₹700 was paid from ₹500. Next, the cables are repaired.',
     whatIsLeft: 'What will be left?',
     minus200: 'Minus ₹200',
     rs100: '₹100',

@@ -5,10 +5,11 @@ export const hiLatn: LessonMessages = {
   refuse: {
     title: 'Sahi, warna nahi',
     aim: 'Mana sirf wahin, jahan zaroori ho',
-    five: 'Ek wallet, paanch copies. Teen ki haan ke baad hi kisi ko jawab milta hai. Asha ka payment kijiye.',
+    five: 'Ek wallet, paanch copies, ek kahani: yahi CAP ka C hai, consistency. Teen ki haan ke baad hi jawab milega. Asha ka payment kijiye.',
     agreed:
       'Payment leader ke paas gaya, yaani jhande wali copy. Teen copies tak pahunchte hi Asha ko dikha: Paid.',
-    cutOff: 'Ab do cables kat gayi, aur Andheri akela hai. Ravi ka phone Andheri se juda hai.',
+    cutOff:
+      'Do cables kat gayi: yahi CAP ka P hai, partition. Andheri akela hai, aur Ravi ka phone usi se poochta hai.',
     bothTry: 'Pehle Ravi ka payment, phir Asha ka. Paise dono ke liye kaafi hain.',
     whoIsPaid: 'Kiska payment hoga?',
     nobody: 'Kisi ka nahi: network kata hai',
@@ -26,7 +27,7 @@ export const hiLatn: LessonMessages = {
     title: 'Jawab zaroor',
     aim: 'Confirm hua payment bhi gayab ho sakta hai',
     otherRule:
-      'Doosra rule: jis copy se poocha, woh apni jaankari se jawab degi. South ko alag kijiye.',
+      'Doosra rule: har copy apni jaankari se jawab degi. Yahi CAP ka A hai, availability. South ko alag kijiye.',
     bothPay:
       'Wallet mein ₹500 hain. South mein Asha ka ₹400 ka payment, North mein Ravi ka ₹300 ka.',
     bothPaid: 'Dono ko dikha: Paid. ₹500 mein se ₹700 kharch hue, aur kisi side ko pata nahi.',
@@ -47,6 +48,8 @@ export const hiLatn: LessonMessages = {
     cutPayRepair: 'Kaatiye, dono ka payment kijiye, phir repair.',
     withoutCut: 'Ek payment phir gayab karwaiye, is baar bina kuch kaate.',
     quickly: 'Asha ka payment raaste mein ho, tabhi Ravi ka payment kijiye.',
+    inTransit:
+      'Cut ki zaroorat hi nahi padi. Doosre payment ki khabar aane se pehle dono copies haan keh chuki thi.',
     earlierWins:
       'Time stamp har machine ki apni ghadi se lagta hai. South alag hai: pehle wale payment se baad wala mitwaiye.',
     clockAhead: 'South ki ghadi aage kijiye. Pehle Asha ka payment, phir Ravi ka. Phir repair.',
@@ -71,7 +74,7 @@ export const hiLatn: LessonMessages = {
     noOrder:
       'Jodne mein order se farak nahi padta. Boards mein antar sirf naye likes ka hai, jo abhi raaste mein hain.',
     keptApart:
-      'Har sheher ki ginti alag rakhkar jodi jaati hai. Boards mein antar sirf raaste ke naye likes ka hai.',
+      'Har sheher ki ginti alag rakhkar jodi jaati hai. Naye likes aate rahe, isliye total badha hai, aur boards mein thoda antar hai.',
     seats:
       'Teen sheher 90 seats bech rahe hain. Cut mein har ek ko lagta hai, saari uski hain. Teenon bechein, par koi seat do baar nahi.',
     how: 'Seats',
@@ -92,7 +95,7 @@ export const hiLatn: LessonMessages = {
     guesses:
       'Wahi cut, par ab andaaza chalega. Borivali aakhri suni hui khabar dikhata hai. Andaaza kabhi chup nahi rehta.',
     controlOff:
-      'Ab phir boards ka ek hona zaroori hai. Is baar line Dadar ke south mein kategi. Control room udhar se announce karta rahega.',
+      'Rule phir wahi: sahi, warna nahi. Is baar line Dadar ke south mein kategi. Control room udhar se announce karta rahega.',
     whatAtDadar: 'Dadar mein kya dikhega?',
     rightTime: 'Sahi time: boards ek jaise hain',
     pleaseWait: 'Rukiye',
@@ -108,17 +111,18 @@ export const hiLatn: LessonMessages = {
     'say-how-old': 'Bataye kitna purana',
     between: 'Intezaar aur andaaze ke beech bhi ek raasta hai.',
     thenWaits:
-      'Pehle boards ne jawab diya, aur bataya ki khabar kitni purani hai. Ab woh bahut purani hai, isliye: rukiye.',
+      'Pehle boards ne khabar ki umar ke saath jawab diya. Ab dono sides par rukiye hai: kisi se bhi announcement chhoot sakta hai.',
     tooOld: 'Jawab sabko milta hai, par khabar purani hoti jaati hai, aur kisi ko pata nahi.',
     afterwards:
-      'Consistent ka matlab ek hi kahani hai, sach nahi. Jo board khabar ki umar bhi bataye, jaise yeh, uska jawab imaandaar hai.',
+      'Consistent ka matlab ek kahani hai, sach nahi. Yeh boards imaandaar hain: batate hain ki doosri side se aakhri baat kab hui.',
   },
   pending: {
     title: 'Pending',
     aim: 'Na haan, na naa',
     tap: 'South mein Asha ka ₹200 ka payment. Tap ke 15 ms baad cables kat jaati hain.',
     notTaken: 'Asha ke phone par Pending hai. North mein Ravi ko ₹600 dikhe: paise nahi kate.',
-    later: 'Wahi tap, par cables 25 ms aur baad mein katengi. Phone par phir Pending aayega.',
+    later:
+      'Asha ka phir ₹200 ka payment, par cables 15 nahi, 40 ms baad katengi. Phone par phir Pending aayega.',
     whatDoesRaviSee: 'Ravi ko kya dikhega?',
     rs600: '₹600, pehle ki tarah',
     rs400: '₹400',
@@ -133,7 +137,7 @@ export const hiLatn: LessonMessages = {
     tooEarly:
       'Cut jaldi lag gaya: payment pahuncha hi nahi. Phir se kijiye, aur thoda baad mein kaatiye.',
     justRight:
-      '₹200 kat gaye, aur phone par Pending hai. Cables repair kijiye. Ab aam taur par kya hota hai?',
+      '₹200 kat gaye, aur phone par Pending hai. Repair ke baad wahi kijiye jo sab karte hain: dobara pay.',
     tooLate: 'Jitna kata, sab par Paid dikha. Phir se kijiye: payment BKC pahunchte hi kaatiye.',
     afterwards: 'Pending ka matlab: shayad ho gaya. Pehle status poochiye; dobara pay mat kijiye.',
   },

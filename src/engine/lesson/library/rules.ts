@@ -103,7 +103,12 @@ export const always: Lesson = {
     {
       say: 'withoutCut',
       again: true,
-      exercise: { goal: [LOSES], may: ['asha', 'ravi'], hint: 'quickly' },
+      exercise: {
+        goal: [LOSES],
+        may: ['asha', 'ravi'],
+        hint: 'quickly',
+        notes: [{ if: [LOSES], say: 'inTransit' }],
+      },
     },
     {
       say: 'earlierWins',

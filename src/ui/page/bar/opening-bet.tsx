@@ -9,10 +9,11 @@ import type { State } from '../../../store/state/state.ts';
 import type { Messages } from '../../../words/en.ts';
 import { rupees } from '../../../words/format.ts';
 import { useApp, useWords } from '../../base/context.ts';
+import { Mark } from '../../base/icons/icons.tsx';
 import './opening-bet.css';
 
 type Option = boolean | number;
-type Story = Pick<State, 'beat' | 'facts'>;
+type Story = Pick<State, 'beat' | 'asked' | 'facts'>;
 
 interface Bet {
   readonly ask: 'paid' | 'left';
@@ -22,7 +23,7 @@ interface Bet {
   readonly right: Option | null;
 }
 
-function betAt({ beat, facts }: Story): Bet | null {
+function betAt({ beat, asked, facts }: Story): Bet | null {
   if (!facts) return null;
   if (beat === 'refused') {
     const outcome = facts.asha?.outcome ?? null;
@@ -34,7 +35,7 @@ function betAt({ beat, facts }: Story): Bet | null {
   if (beat === 'rule' || before === null || his === undefined) return null;
   return {
     ask: 'left',
-    isOpen: beat === 'replay' || beat === 'verdict',
+    isOpen: beat === 'replay' || beat === 'verdict' || asked === 'repair',
     options: [before - ASHA_AMOUNT - his, before - ASHA_AMOUNT, before - his],
     right: beat === 'settled' ? facts.settled : null,
   };
@@ -44,7 +45,7 @@ const optionText = ({ bets }: Messages, option: Option): string =>
   typeof option === 'number' ? rupees(option) : option ? bets.yes : bets.no;
 
 export function OpeningBet() {
-  const bet = betAt(useApp(useShallow(({ beat, facts }) => ({ beat, facts }))));
+  const bet = betAt(useApp(useShallow(({ beat, asked, facts }) => ({ beat, asked, facts }))));
   return bet && <Asked key={bet.ask} {...bet} />;
 }
 
@@ -55,6 +56,7 @@ function Asked({ ask, isOpen, options, right }: Bet) {
   return (
     <>
       <output className="opening-mark">
+        {isMarked && <Mark kind={chosen === right ? 'paid' : 'failed'} />}
         {isMarked &&
           words.bets[chosen === right ? 'right' : 'wrong']({
             said: optionText(words, chosen),

@@ -4,7 +4,7 @@ import type { Scenario } from '../../../engine/index.ts';
 import type { Player } from '../../../store/lesson/player.ts';
 import { isDone, stepOf } from '../../../store/lesson/progress.ts';
 import type { Progress } from '../../../store/lesson/progress.ts';
-import { builtInLesson } from '../../../store/lesson/talks.ts';
+import { builtInLesson, stopsOf } from '../../../store/lesson/talks.ts';
 import { anyBroken } from '../../../store/run/broken.ts';
 import { useActions, useApp } from '../../base/context.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
@@ -59,6 +59,9 @@ export function LessonBar() {
   const part = scenes[progress.step]?.part;
   const tasks = lesson?.steps.filter(({ exercise }) => exercise) ?? [];
   const task = tasks.indexOf(stepOf(progress)!) + 1;
+  // A talk goes through several lessons, and leaves parts of them out.
+  const stops = stopsOf(progress.talk);
+  const stop = stops.findIndex((one) => one.lesson === lesson && one.step === progress.step);
   const { label, skips } = onward(tongue, player, progress, scenario);
   return (
     <footer className="bar lesson-bar" aria-label={words.bar.label} data-free={isFree}>
@@ -73,7 +76,9 @@ export function LessonBar() {
             <span>
               {says.lesson.parts[part]}
               {task > 0 && tasks.length > 1 && ` ${task}`} ·{' '}
-              {says.lesson.where({ n: parts.indexOf(part) + 1, of: parts.length })}
+              {stop < 0
+                ? says.lesson.where({ n: parts.indexOf(part) + 1, of: parts.length })
+                : says.lesson.where({ n: stop + 1, of: stops.length })}
             </span>
           </button>
           {(isFree || phase === 'playing') && <PlayTool />}

@@ -72,7 +72,7 @@ export function Task(props: StepProps) {
             {says.tryAll({ n: settings })}
           </button>
         )}
-        {hint !== undefined && (
+        {hint !== undefined && !progress.solution && (
           <button type="button" className="link" {...turn('hint')}>
             {says.hint}
           </button>

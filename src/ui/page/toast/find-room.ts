@@ -47,10 +47,10 @@ const WIDE = '(width >= 56.25em) and (height >= 37.5em)';
 export function findRoom(toast: HTMLElement): void {
   toast.style.translate = '';
   if (!matchMedia(WIDE).matches) {
-    // What a link has brought stands above the caption, with its button.
-    const lent = document.querySelector('.lent')?.getBoundingClientRect().bottom ?? 0;
+    // What a link has brought stands above the caption, with its button; a lesson's caption must be read.
+    const kept = document.querySelector('.lent, .lesson-said')?.getBoundingClientRect().bottom ?? 0;
     const { top } = toast.getBoundingClientRect();
-    if (top < lent) toast.style.translate = `0 ${lent - top}px`;
+    if (top < kept) toast.style.translate = `0 ${kept - top}px`;
     return;
   }
   const place = toast.parentElement!.getBoundingClientRect();

@@ -2,12 +2,12 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Lesson, Marked } from '../../../engine/index.ts';
-import { scenesOf } from '../../../store/lesson/form.ts';
+import { readingsIn, scenesOf } from '../../../store/lesson/form.ts';
 import { fragmentOf } from '../../../store/lesson/links.ts';
 import { marksOf } from '../../../store/lesson/questions.ts';
 import { minutesOf, rowsOf } from '../../../store/lesson/talks.ts';
 import type { Stop } from '../../../store/lesson/talks.ts';
-import { askText, optionText, textOf, titleOf } from '../../told/lesson-text.ts';
+import { askText, optionText, readingText, textOf, titleOf } from '../../told/lesson-text.ts';
 import { QR_MOST, pictureOf } from '../share/share-qr.tsx';
 import { Card } from './card.tsx';
 import { addressOf, usePlayer } from './kit.ts';
@@ -131,12 +131,14 @@ function Bets({ tongue, bets }: Spoken & { readonly bets: readonly Stop[] }) {
           return (
             <tr key={index}>
               <th scope="row">
+                <b>{index + 1}.</b>{' '}
+                {index > 0 && bets[index - 1]!.lesson !== lesson && `${titleOf(tongue, lesson)}: `}
                 {textOf(tongue, lesson, say)} <b>{askText(tongue, lesson, bet!)}</b>
               </th>
               <td>
                 {bet!.options.map((option, position) => (
                   <p key={position}>
-                    <b>{position + 1}</b> {optionText(tongue, lesson, option)}
+                    <b>({position + 1})</b> {optionText(tongue, lesson, option)}
                   </p>
                 ))}
               </td>
@@ -156,13 +158,22 @@ function Answers({ tongue, bets, marks }: Spoken & { bets: readonly Stop[]; mark
       {bets.map((stop, index) => {
         const { lesson } = stop;
         const bet = stepAt(stop).bet!;
-        const { right, hash } = marks.get(lesson)![stop.step]!;
+        const { right, hash, readings } = marks.get(lesson)![stop.step]!;
+        const option = bet.options[right[0]!];
         const { seed } = scenesOf(lesson)[stop.step]!.run;
         return (
           <li key={index}>
             {askText(tongue, lesson, bet)}{' '}
             <b>{right.map((one) => optionText(tongue, lesson, bet.options[one]!)).join(' · ')}</b>{' '}
             <small>{tongue.says.handout.proof({ seed, hash: hash.slice(0, HASH_SHOWN) })}</small>
+            {option && (
+              <p>
+                {textOf(tongue, lesson, option.why)}{' '}
+                {readingsIn(option.if)
+                  .map((name) => readingText(tongue, name, readings))
+                  .join(' · ')}
+              </p>
+            )}
           </li>
         );
       })}

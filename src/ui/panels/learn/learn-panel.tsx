@@ -8,6 +8,7 @@ import type { Panel as PanelId } from '../../../store/state/state.ts';
 import { loadProblems } from '../../../words/load-problems.ts';
 import { problemText } from '../../../words/problems.ts';
 import { useActions, useShell } from '../../base/context.ts';
+import { LanguageChips } from '../../base/language-chips.tsx';
 import { useLate } from '../../base/late.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { textOf, titleOf } from '../../told/lesson-text.ts';
@@ -35,6 +36,7 @@ export function LearnPanel() {
   );
   return (
     <Panel title={menu.title}>
+      <LanguageChips />
       <DeedRow
         name={menu.start}
         means={menu.startMeans}

@@ -27,6 +27,7 @@ function useMeters() {
       rows: answeredRows(words, { scenario, slice }),
       bad: contradicting({ slice }),
       answers: answersOf(slice.operations),
+      asked: slice.operations.some(({ outcome }) => outcome !== null),
       cut: slice.cutSince !== null,
       parted: slice.groups.length > 1,
     }),
@@ -75,7 +76,7 @@ export function Meters() {
 /** Copies that merge may each tell their own story: whether it is one is not asked. */
 const isMerging = ({ scenario }: State): boolean => lookedAt(scenario).merges;
 
-function SideBySide({ rows: places, bad, answers, cut }: Counted) {
+function SideBySide({ rows: places, bad, answers, asked, cut }: Counted) {
   const merges = useApp(isMerging);
   const says = useLate(merges ? loadProof : null);
   const words = useWords();
@@ -119,7 +120,7 @@ function SideBySide({ rows: places, bad, answers, cut }: Counted) {
         {answers.length === 0 || merges ? (
           <p className="meter-none">
             {merges && says?.merged.notAsked}
-            {!merges && (total === 0 ? words.meters.none : words.verdict.nobodyAnswered)}
+            {!merges && (asked ? words.verdict.nobodyAnswered : words.meters.none)}
           </p>
         ) : (
           <button

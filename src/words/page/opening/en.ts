@@ -45,7 +45,7 @@ export const en = {
   },
   bets: {
     paid: 'Will it be paid?',
-    left: 'What will be left?',
+    left: 'Left in the end?',
     yes: 'Yes',
     no: 'No',
     right: (p: { right: string }) => `You were right: ${p.right}.`,

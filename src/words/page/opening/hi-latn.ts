@@ -44,7 +44,7 @@ export const hiLatn: OpeningMessages = {
   },
   bets: {
     paid: 'Payment hoga?',
-    left: 'Kitna bachega?',
+    left: 'Aakhir mein bachega?',
     yes: 'Haan',
     no: 'Nahi',
     right: (p) => `Aapne sahi kaha: ${p.right}.`,

@@ -43,7 +43,7 @@ export const hi: OpeningMessages = {
   },
   bets: {
     paid: 'पेमेंट होगा?',
-    left: 'कितना बचेगा?',
+    left: 'आख़िर में बचेगा?',
     yes: 'हाँ',
     no: 'नहीं',
     right: (p) => `आपने सही कहा: ${p.right}।`,
