@@ -79,6 +79,23 @@ function pick({ keys, weights }: OpenLoop, draw: number): number {
   return weights.findIndex((weight) => (left -= weight) < 0);
 }
 
+/** By list of keys, those asked for so far. The history keeps every operation, and most are equal to an earlier one. */
+const plain = new WeakMap<readonly Key[], Map<number, Operation>>();
+const MOST_SHARED = 10_000;
+
+/** A read (`amount` null) or a payment of the key at `position`. */
+function plainOperation(keys: readonly Key[], position: number, amount: number | null): Operation {
+  let known = plain.get(keys);
+  if (!known) plain.set(keys, (known = new Map()));
+  const name = amount === null ? -1 - position : amount * keys.length + position;
+  let op = known.get(name);
+  if (op) return op;
+  const key = keys[position]!;
+  op = amount === null ? { f: 'read', key } : { f: 'update', key, change: { kind: 'pay', amount } };
+  if (known.size < MOST_SHARED) known.set(name, op);
+  return op;
+}
+
 /** What operation `i` of a client asks for. */
 export function drawOperation(
   workload: OpenLoop,
@@ -86,9 +103,11 @@ export function drawOperation(
   i: number,
   draw: Draw,
 ): Operation {
-  const key = workload.keys[pick(workload, draw('key', client, i))];
+  const { keys } = workload;
+  const position = pick(workload, draw('key', client, i));
+  const key = keys[position];
   if (key === undefined) throw new Error(`client ${client} has a workload without keys`);
-  if (draw('kind', client, i) < workload.readShare) return { f: 'read', key };
+  if (draw('kind', client, i) < workload.readShare) return plainOperation(keys, position, null);
   const amount = between(workload.payMin, workload.payMax, draw('amount', client, i));
   if (workload.blind) {
     const removes = draw('remove', client, i) < (workload.removeShare ?? 0);
@@ -98,5 +117,6 @@ export function drawOperation(
     const to = workload.payees[between(0, workload.payees.length - 1, draw('payee', client, i))]!;
     return { f: 'update', key, change: { kind: 'act', name: 'pay-to', fields: { to, amount } } };
   }
-  return { f: 'update', key, change: { kind: workload.change ?? 'pay', amount } };
+  if (workload.change === 'add') return { f: 'update', key, change: { kind: 'add', amount } };
+  return plainOperation(keys, position, amount);
 }

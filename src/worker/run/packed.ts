@@ -4,7 +4,7 @@
  * word. What records have in common travels once, as a template.
  */
 import { unboxed } from '../../engine/index.ts';
-import type { Operation, OperationRecord, Reply } from '../../engine/index.ts';
+import type { Operation, OperationRecord, Reply, Value } from '../../engine/index.ts';
 
 /** A service, an operation, or a reply without its numbers. */
 type Template = string | Operation | Reply;
@@ -99,9 +99,23 @@ export class Unpacker {
     const items: [number, OperationRecord][] = [];
     let at = 0;
     const next = (): number => unboxed(numbers[at++]!);
+    const maybe = (): number | undefined => {
+      const number = next();
+      return Number.isNaN(number) ? undefined : number;
+    };
+    // A version is seen by several.
+    const values = new Map<number, Value>();
+    const value = (): Value | undefined => {
+      const id = maybe();
+      const data = maybe() ?? null;
+      if (id === undefined) return undefined;
+      let seen = values.get(id);
+      if (seen?.data !== data) values.set(id, (seen = { id, data }));
+      return seen;
+    };
     while (at < numbers.length) {
       const position = next();
-      const reply = replyOf(templates[next()] as Reply | undefined, next(), next(), next());
+      const reply = replyOf(templates[maybe() ?? -1] as Reply | undefined, value(), maybe());
       items.push([
         position,
         {
@@ -130,15 +144,10 @@ export class Unpacker {
   }
 }
 
-function replyOf(
-  template: Reply | undefined,
-  seenId: number,
-  seenData: number,
-  data: number,
-): Reply | undefined {
-  if (!template?.seen && template?.data === undefined) return template;
+function replyOf(template?: Reply, seen?: Value, data?: number): Reply | undefined {
+  if (!template || (seen === undefined && data === undefined)) return template;
   const reply = { ...template };
-  if (reply.seen) reply.seen = { id: seenId, data: Number.isNaN(seenData) ? null : seenData };
-  if (reply.data !== undefined) reply.data = data;
+  if (seen !== undefined) reply.seen = seen;
+  if (data !== undefined) reply.data = data;
   return reply;
 }
