@@ -40,7 +40,7 @@ export function runProof(
 ): RunProof {
   const { told, operations, contradiction } = plainly(all, violation);
   const { headline, detail } = violationText(all, told);
-  const isCrowded = told.kind === 'fork' && rivalsAmong(all.operations.values())(told).length > 2;
+  const isCrowded = rivalsAmong(all.operations.values(), [told]).length > 2;
   return {
     headline,
     detail: isCrowded ? detail : null,

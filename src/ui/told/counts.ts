@@ -87,12 +87,10 @@ function isAnswered(one: OperationRecord): boolean {
  * them; elsewhere the one answer that no order explains.
  */
 export function contradicting({ slice }: Pick<Seen, 'slice'>): readonly number[] {
-  if (slice.violations.length === 0) return [];
-  const rivals = rivalsAmong(slice.operations);
-  const bad = slice.violations.flatMap((violation) =>
-    violation.kind === 'fork' ? rivals(violation).map(({ id }) => id) : [violation.blame],
-  );
-  return [...new Set(bad)];
+  const { operations, violations } = slice;
+  const rivals = rivalsAmong(operations, violations).map(({ id }) => id);
+  const others = violations.filter(({ kind }) => kind !== 'fork').map(({ blame }) => blame);
+  return others.length === 0 ? rivals : [...new Set([...rivals, ...others])];
 }
 
 export function markOf(one: OperationRecord): MarkKind {

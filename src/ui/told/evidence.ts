@@ -12,29 +12,30 @@ export interface Case {
 }
 
 /**
- * Every payment that was told yes from the same balance as the ones that proved a contradiction: a third
- * one proves nothing more, and was paid all the same. In their order.
+ * Every payment that was told yes from the same balance as the ones that proved one of these contradictions: a
+ * third one proves nothing more, and was paid all the same. In their order.
  */
 export function rivalsAmong(
   operations: Iterable<OperationRecord>,
-): (violation: FoundViolation) => readonly OperationRecord[] {
-  const payments = new Map<number, OperationRecord>();
+  violations: readonly FoundViolation[],
+): readonly OperationRecord[] {
+  const blames = new Set(
+    violations.filter(({ kind }) => kind === 'fork').map(({ blame }) => blame),
+  );
+  if (blames.size === 0) return [];
+  const payments = [...operations].filter(
+    ({ outcome, op, seen }) => outcome === 'ok' && op.f !== 'read' && seen,
+  );
   /** By the version they started from. All wallets begin with version 0. */
-  const from = new Map<number, OperationRecord[]>();
-  for (const one of operations) {
-    if (one.outcome !== 'ok' || one.op.f === 'read' || !one.seen) continue;
-    payments.set(one.id, one);
-    const same = from.get(one.seen.id);
+  const blamed = new Map<number | undefined, OperationRecord[]>();
+  for (const one of payments.filter(({ id }) => blames.has(id))) {
+    const same = blamed.get(one.seen?.id);
     if (same) same.push(one);
-    else from.set(one.seen.id, [one]);
+    else blamed.set(one.seen?.id, [one]);
   }
-  return ({ kind, blame }) => {
-    const blamed = kind === 'fork' ? payments.get(blame) : undefined;
-    const rivals = (blamed?.seen && from.get(blamed.seen.id)) ?? [];
-    return rivals.filter(
-      ({ service, op }) => service === blamed?.service && op.key === blamed.op.key,
-    );
-  };
+  return payments.filter(({ service, op, seen }) =>
+    blamed.get(seen?.id)?.some((one) => one.service === service && one.op.key === op.key),
+  );
 }
 
 export interface ViolationText {
@@ -114,7 +115,7 @@ function earlierReader(
 
 function forkText(all: Case, violation: FoundViolation, blame: OperationRecord): ViolationText {
   const { verdict } = all.words;
-  const payments = rivalsAmong(all.operations.values())(violation);
+  const payments = rivalsAmong(all.operations.values(), [violation]);
   const [first, second] = payments;
   const n = payments.length;
   const had = blame.seen?.data ?? 0;
