@@ -5,6 +5,7 @@ import type { Mode, Run, Simulation } from '../../src/engine/index.ts';
 import { encodeLink } from '../../src/share/link.ts';
 import type { Device } from '../../src/store/beside/thrift.ts';
 import type { State } from '../../src/store/state/state.ts';
+import { takeInspection } from '../../src/worker/run/inspection.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { ms, runOf } from '../engine/runs.ts';
 import { openTheatre } from './theatre.ts';
@@ -95,6 +96,37 @@ describe('a foreseen rule', () => {
     );
     expectExact(state());
     expect(begun).toEqual(['cp', 'ap']);
+  });
+
+  test('tells an open inspector of its own replicas', () => {
+    const { app, state, rest, choose } = openAtRest();
+    app.actions.openPanel('inspector');
+    rest();
+    choose('ap');
+    expect(state().inside).toEqual(takeInspection(alone(state().run, AT)));
+  });
+
+  test('that fails once it is chosen leads back to the rule before', () => {
+    let fails = false;
+    const failing = (simulation: Simulation): Simulation => {
+      const { clone, measures } = Object.getPrototypeOf(simulation) as Simulation;
+      return Object.assign(simulation, {
+        clone: () => failing(clone.call(simulation)),
+        measures: () => {
+          if (fails && simulation.run.mode === 'ap') throw new Error('a planted failure');
+          return measures.call(simulation);
+        },
+      });
+    };
+    const { app, state, rest, until } = openAtRest({
+      createSimulation: (run) => failing(createSimulation(run)),
+    });
+    rest();
+    fails = true;
+    app.actions.setMode('ap');
+    until((now) => now.notice?.key === 'runFailed' && isShown(now));
+    expect(state().run).toEqual(RUN);
+    expectExact(state());
   });
 
   test('is kept up while the run plays', () => {

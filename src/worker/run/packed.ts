@@ -1,6 +1,6 @@
 /**
  * Operation records as numbers. A browser copies objects between threads field by field, names included: for a
- * minute of a crowd that takes ten times as long, and on the page each record would have its own copy of every
+ * minute of a crowd that takes several times as long, and on the page each record would have its own copy of every
  * word. What records have in common travels once, as a template.
  */
 import { unboxed } from '../../engine/index.ts';
