@@ -73,7 +73,7 @@ describe('a foreseen rule', () => {
     for (const theatre of [foreseeing, waiting]) theatre.rest();
     expect(foreseeing.begun).toEqual(['cp', 'ap']);
     expect(waiting.begun).toEqual(['cp']);
-    expect(foreseeing.choose('ap')).toBeLessThanOrEqual(32);
+    expect(foreseeing.choose('ap')).toBeLessThanOrEqual(16);
     expect(waiting.choose('ap')).toBeGreaterThan(300);
     expect(foreseeing.state()).toEqual(waiting.state());
     expect(foreseeing.state().branches).toMatchObject([{ run: RUN, leftAt: AT }]);
@@ -98,23 +98,38 @@ describe('a foreseen rule', () => {
     expect(begun).toEqual(['cp', 'ap']);
   });
 
-  test('tells an open inspector of its own replicas', () => {
-    const { app, state, rest, choose } = openAtRest();
+  test.each(['before', 'with'])('tells an inspector that is opened %s the press', (when) => {
+    const { app, state, rest } = openAtRest();
+    if (when === 'before') app.actions.openPanel('inspector');
+    rest();
+    app.actions.setMode('ap');
     app.actions.openPanel('inspector');
     rest();
-    choose('ap');
-    expect(state().inside).toEqual(takeInspection(alone(state().run, AT)));
+    expect(state().inside).toEqual(takeInspection(alone({ ...RUN, mode: 'ap' }, AT)));
+  });
+
+  test('tells of the wallet that is looked at with the press', () => {
+    const [foreseen, waited] = [LAPTOP, { hardwareConcurrency: 1 }].map((device) => {
+      const { app, state, rest } = openAtRest({ device });
+      rest();
+      app.actions.setMode('ap');
+      app.actions.lookAt({ service: 'main', key: 'family-1' });
+      rest();
+      return state().slice;
+    });
+    expect(foreseen).toEqual(waited);
   });
 
   test('that fails once it is chosen leads back to the rule before', () => {
     let fails = false;
     const failing = (simulation: Simulation): Simulation => {
-      const { clone, measures } = Object.getPrototypeOf(simulation) as Simulation;
+      const clone = simulation.clone.bind(simulation);
+      const measures = simulation.measures.bind(simulation);
       return Object.assign(simulation, {
-        clone: () => failing(clone.call(simulation)),
+        clone: () => failing(clone()),
         measures: () => {
           if (fails && simulation.run.mode === 'ap') throw new Error('a planted failure');
-          return measures.call(simulation);
+          return measures();
         },
       });
     };

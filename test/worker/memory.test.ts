@@ -46,8 +46,9 @@ test('another copy of a run sends only what is new in it, another run all that d
   const later = sliceAt(ms(3500));
   const news = sender.pack(later, RUN);
   const ended = early.operations.filter(({ outcome }) => outcome !== null).length;
-  expect(news.operations.changed).toEqual([]);
-  expect(news.packed.numbers.length / NUMBERS).toBeLessThanOrEqual(later.operations.length - ended);
+  expect(news.operations.changed.numbers.length / NUMBERS).toBeLessThanOrEqual(
+    later.operations.length - ended,
+  );
   expect(receiver.unpack(news)).toEqual(later);
   const whole = { ...RUN, interventions: [] };
   const other = sliceAt(ms(3500), whole);

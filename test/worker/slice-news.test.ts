@@ -37,6 +37,7 @@ function record(id: number, finishedAt: number): OperationRecord {
     outcome: finishedAt < 0 ? null : 'ok',
     finishedIndex: finishedAt < 0 ? -1 : id + 1,
     finishedAt,
+    ...(finishedAt >= 0 && { reply: { outcome: 'ok', answeredBy: [] } }),
   };
 }
 
@@ -64,10 +65,10 @@ const lossOf = (version: number, at: number): LostWrite => ({
 });
 
 /** Items of a slice that travelled: all lists. */
-const travelled = ({ operations, packed, violations, lostWrites }: SliceNews): number =>
-  [operations, violations, lostWrites].reduce(
+const travelled = ({ operations, violations, lostWrites }: SliceNews): number =>
+  [violations, lostWrites].reduce(
     (n, list) => n + list.changed.length,
-    packed.numbers.length / NUMBERS,
+    operations.changed.numbers.length / NUMBERS,
   );
 
 /** Lists that grow, whose items are replaced, and that are now and then cut back by seeking. */
@@ -179,7 +180,7 @@ test('a crowd: at every step the page has the whole slice, and only what is new 
   show(simulation, ms(9000));
 });
 
-test('every kind of answer arrives as it was, field for field, packed or not', () => {
+test('every kind of answer arrives as it was, field for field', () => {
   const answeredBy = [1, 2];
   const replies: readonly Reply[] = [
     { outcome: 'ok', answeredBy },
@@ -194,9 +195,9 @@ test('every kind of answer arrives as it was, field for field, packed or not', (
     const { outcome, why, seen, data } = reply;
     return [at, { ...record(at, 5), byHand: at === 1, outcome, reply, why, seen, data }];
   });
-  const { packed, rest } = structuredClone(new Packer().pack(items));
-  expect(rest).toHaveLength(3);
-  expect([...new Unpacker().unpack(packed), ...rest]).toStrictEqual(items);
+  const packed = structuredClone(new Packer().pack(items));
+  expect(packed.singles).toHaveLength(3);
+  expect(new Unpacker().unpack(packed)).toStrictEqual(items);
 });
 
 test('where nothing repeats, templates are bounded and no record is lost', () => {
@@ -204,9 +205,9 @@ test('where nothing repeats, templates are bounded and no record is lost', () =>
     at,
     { ...record(at, -1), op: { f: 'read', key: `wallet-${at}` } },
   ]);
-  const { packed, rest } = new Packer().pack(items);
+  const packed = new Packer().pack(items);
   expect(packed.templates).toHaveLength(20_000);
-  const arrived = [...new Unpacker().unpack(packed), ...rest];
+  const arrived = new Unpacker().unpack(packed);
   expect(arrived.every(([at, { op }], i) => at === i && op.key === `wallet-${i}`)).toBe(true);
   expect(arrived).toHaveLength(items.length);
 });

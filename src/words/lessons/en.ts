@@ -102,7 +102,7 @@ export const en = {
     'say-how-old': 'Says how old',
     between: 'There is something between waiting and guessing.',
     thenWaits:
-      'At first boards answered, and said how old their news was. Now both sides say wait: either may have missed an announcement.',
+      'At first boards answered, and said how old their news was. Now both sides say wait: neither knows what the other has announced.',
     tooOld: 'Everybody is answered, but the news gets older and older, and nobody is warned.',
     afterwards:
       'Consistent means one story, not the truth. These boards answer honestly: each says how long ago it last heard the other side.',

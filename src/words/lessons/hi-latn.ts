@@ -111,7 +111,7 @@ export const hiLatn: LessonMessages = {
     'say-how-old': 'Bataye kitna purana',
     between: 'Intezaar aur andaaze ke beech bhi ek raasta hai.',
     thenWaits:
-      'Pehle boards ne khabar ki umar ke saath jawab diya. Ab dono sides par rukiye hai: kisi se bhi announcement chhoot sakta hai.',
+      'Pehle boards ne khabar ki umar ke saath jawab diya. Ab dono sides par rukiye hai: udhar kya announce hua, kisi ko pata nahi.',
     tooOld: 'Jawab sabko milta hai, par khabar purani hoti jaati hai, aur kisi ko pata nahi.',
     afterwards:
       'Consistent ka matlab ek kahani hai, sach nahi. Yeh boards imaandaar hain: batate hain ki doosri side se aakhri baat kab hui.',

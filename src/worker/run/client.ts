@@ -54,6 +54,8 @@ export class EngineClient {
   private question = 0;
   private answered = 0;
   private frameAsked = false;
+  /** What is looked at or watched has changed since: that frame does not tell all. */
+  private frameOvertaken = false;
   private loading = false;
   private onWire = true;
   private silentMs = 0;
@@ -177,6 +179,7 @@ export class EngineClient {
     const { spare, runId } = this;
     this.wanted = time;
     this.frameAsked = true;
+    this.frameOvertaken = false;
     this.spare = null;
     const transfer = spare?.buffer instanceof ArrayBuffer ? [spare.buffer] : [];
     this.line?.post({ type: 'frame', runId, time, sought, spare }, transfer);
@@ -193,8 +196,7 @@ export class EngineClient {
 
   /** Takes over what hands did in another run of the experiment. */
   adopt(time: Micros, interventions: Run['interventions']): void {
-    const question = ++this.question;
-    this.post({ type: 'adopt', runId: this.runId, question, time, interventions });
+    this.post({ type: 'adopt', runId: this.runId, question: ++this.question, time, interventions });
   }
 
   keepBranches(branches: readonly Branch[]): void {
@@ -211,6 +213,7 @@ export class EngineClient {
 
   lookAt(shown: Scenario['shown'] | null): void {
     this.looked = shown;
+    this.frameOvertaken = true;
     this.post({ type: 'look-at', runId: this.runId, shown });
   }
 
@@ -218,6 +221,7 @@ export class EngineClient {
   attend(watching: { readonly feed: boolean; readonly inside: boolean }): void {
     const before = this.watching;
     this.watching = { ...watching };
+    this.frameOvertaken ||= (watching.feed && !before.feed) || (watching.inside && !before.inside);
     if (before.feed !== watching.feed) this.postWatch(watching.feed);
     if (before.inside !== watching.inside) this.postInspect(watching.inside);
   }
@@ -382,17 +386,15 @@ export class EngineClient {
     this.frameAsked = false;
     const frame = decodeFrame(message.block);
     this.cost = message.cost;
-    const caughtUp = message.outlook.until >= frame.time + AHEAD;
-    if (caughtUp || this.shownMs >= SOUND_MS) this.restarts = 0;
+    if (message.outlook.until >= frame.time + AHEAD || this.shownMs >= SOUND_MS) this.restarts = 0;
     this.spare = message.block;
-    const { tape } = current;
-    const frontier = Math.max(tape.frontier, frame.time);
-    current.tape = { ...tape, playhead: frame.time, frontier };
+    const frontier = Math.max(current.tape.frontier, frame.time);
+    current.tape = { ...current.tape, playhead: frame.time, frontier };
     current.shown ||= message.settled;
     if (current.shown) this.dropBefore();
     // What was on its way when the panel closed is of no use any more.
     if (message.feed && this.watching.feed) this.heard.onFeed(this.feed.unpack(message.feed));
     if (message.inside && this.watching.inside) this.heard.onInside(message.inside);
-    this.heard.onFrame(frame, message.outlook, message.settled);
+    this.heard.onFrame(frame, message.outlook, message.settled && !this.frameOvertaken);
   }
 }

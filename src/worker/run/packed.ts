@@ -1,18 +1,23 @@
 /**
  * Operation records as numbers. A browser copies objects between threads field by field, names included: for a
- * minute of a crowd that takes several times as long, and on the page each record would have its own copy of every
- * word. What records have in common travels once, as a template.
+ * minute of a crowd that takes several times as long, and on the page each record would have its own copy of
+ * every word. What records have in common travels once, as a template.
  */
 import { unboxed } from '../../engine/index.ts';
 import type { Operation, OperationRecord, Reply, Value } from '../../engine/index.ts';
 
-/** A service, an operation, or a reply without its numbers. */
-type Template = string | Operation | Reply;
+/** What is no number in a record: its service, its operation, its reply. */
+type Part = string | Operation | Reply;
+/** A record and its position in the history. */
+type Item = readonly [number, OperationRecord];
 
 export interface Packed {
   /** So many templates were sent before. */
   readonly known: number;
-  readonly templates: readonly Template[];
+  /** Kept by the receiver, and named by their index. A reply is without its numbers. */
+  readonly templates: readonly Part[];
+  /** For one record each, and named by -1, -2, ... */
+  readonly singles: readonly Part[];
   readonly numbers: Float64Array;
 }
 
@@ -24,11 +29,8 @@ const MOST_TEMPLATES = 20_000;
 const SOME_VALUE = { id: 0, data: 0 };
 
 /** Contents that are more than a number seldom repeat. */
-function isPlain({ outcome, reply }: OperationRecord): boolean {
-  if (!reply) return outcome === null;
-  const { seen, is } = reply;
-  return is === undefined && seen?.is === undefined && seen?.mark === undefined;
-}
+const isPlain = ({ seen, is }: Reply): boolean =>
+  is === undefined && seen?.is === undefined && seen?.mark === undefined;
 
 function templateOf(reply: Reply): Reply {
   const template = { ...reply };
@@ -41,40 +43,36 @@ export class Packer {
   /** By their JSON. */
   private readonly indices = new Map<string, number>();
 
-  /** Of records and their positions; `rest` are those that must travel as they are. */
-  pack<Item extends readonly [number, OperationRecord]>(
-    items: readonly Item[],
-  ): { readonly packed: Packed; readonly rest: readonly Item[] } {
+  pack(items: readonly Item[]): Packed {
     const { indices } = this;
     const known = indices.size;
-    const templates: Template[] = [];
-    const indexOf = (template: Template): number => {
-      const name = JSON.stringify(template);
-      let index = indices.get(name);
-      if (index === undefined) indices.set(name, (index = known + templates.push(template) - 1));
-      return index;
+    const templates: Part[] = [];
+    const singles: Part[] = [];
+    const single = (part: Part): number => -singles.push(part);
+    const shared = (part: Part): number => {
+      const name = JSON.stringify(part);
+      const index = indices.get(name);
+      if (index !== undefined) return index;
+      if (indices.size === MOST_TEMPLATES) return single(part);
+      indices.set(name, indices.size);
+      return known + templates.push(part) - 1;
     };
     const numbers = new Float64Array(NUMBERS * items.length);
-    const rest: Item[] = [];
     let end = 0;
-    for (const item of items) {
-      const record = item[1];
-      if (indices.size >= MOST_TEMPLATES || !isPlain(record)) {
-        rest.push(item);
-        continue;
-      }
+    for (const [position, record] of items) {
       const { reply } = record;
+      const plain = reply && isPlain(reply) ? reply : undefined;
       // In the order in which `unpack` reads them.
-      numbers[end++] = item[0];
-      numbers[end++] = reply ? indexOf(templateOf(reply)) : ABSENT;
-      numbers[end++] = reply?.seen?.id ?? ABSENT;
-      numbers[end++] = reply?.seen?.data ?? ABSENT;
-      numbers[end++] = reply?.data ?? ABSENT;
+      numbers[end++] = position;
+      numbers[end++] = plain ? shared(templateOf(plain)) : reply ? single(reply) : ABSENT;
+      numbers[end++] = plain?.seen?.id ?? ABSENT;
+      numbers[end++] = plain?.seen?.data ?? ABSENT;
+      numbers[end++] = plain?.data ?? ABSENT;
       numbers[end++] = record.id;
       numbers[end++] = record.client;
       numbers[end++] = record.process;
-      numbers[end++] = indexOf(record.service);
-      numbers[end++] = indexOf(record.op);
+      numbers[end++] = shared(record.service);
+      numbers[end++] = shared(record.op);
       numbers[end++] = record.invokedIndex;
       numbers[end++] = record.invokedAt;
       numbers[end++] = record.deadline;
@@ -84,24 +82,28 @@ export class Packer {
       numbers[end++] = record.finishedIndex;
       numbers[end++] = record.finishedAt;
     }
-    return { packed: { known, templates, numbers: numbers.slice(0, end) }, rest };
+    return { known, templates, singles, numbers };
   }
 }
 
 export class Unpacker {
-  private readonly templates: Template[] = [];
+  private readonly templates: Part[] = [];
 
-  /** The records with their positions. Must be given all that a packer has packed, in order. */
-  unpack({ known, templates: added, numbers }: Packed): [number, OperationRecord][] {
+  /** Must be given all that a packer has packed, in order. A record's outcome is that of its reply. */
+  unpack({ known, templates: added, singles, numbers }: Packed): Item[] {
     const { templates } = this;
     templates.length = known;
     for (const template of added) templates.push(template);
-    const items: [number, OperationRecord][] = [];
     let at = 0;
     const next = (): number => unboxed(numbers[at++]!);
     const maybe = (): number | undefined => {
       const number = next();
       return Number.isNaN(number) ? undefined : number;
+    };
+    const part = (): Part | undefined => {
+      const index = maybe();
+      if (index === undefined) return undefined;
+      return index < 0 ? singles[-1 - index] : templates[index];
     };
     // A version is seen by several.
     const values = new Map<number, Value>();
@@ -113,17 +115,18 @@ export class Unpacker {
       if (seen?.data !== data) values.set(id, (seen = { id, data }));
       return seen;
     };
+    const items: Item[] = [];
     while (at < numbers.length) {
       const position = next();
-      const reply = replyOf(templates[maybe() ?? -1] as Reply | undefined, value(), maybe());
+      const reply = replyOf(part() as Reply | undefined, value(), maybe());
       items.push([
         position,
         {
           id: next(),
           client: next(),
           process: next(),
-          service: templates[next()] as string,
-          op: templates[next()] as Operation,
+          service: part() as string,
+          op: part() as Operation,
           invokedIndex: next(),
           invokedAt: next(),
           deadline: next(),

@@ -16,9 +16,7 @@ export interface ListNews<T> {
 }
 
 export interface SliceNews extends Omit<Slice, keyof Lists> {
-  /** Those that are not among the `packed`. */
-  readonly operations: ListNews<OperationRecord>;
-  readonly packed: Packed;
+  readonly operations: { readonly length: number; readonly changed: Packed };
   readonly violations: ListNews<FoundViolation>;
   readonly lostWrites: ListNews<LostWrite>;
 }
@@ -42,8 +40,6 @@ export function newsOf<T>(
 export function brought<T>(before: readonly T[], { length, changed }: ListNews<T>): readonly T[] {
   if (changed.length === 0 && length === before.length) return before;
   const now = before.slice(0, length);
-  // A write far beyond its end would turn the array into a hash table.
-  now.length = length;
   for (const [at, item] of changed) now[at] = item;
   return now;
 }
@@ -71,11 +67,9 @@ export class SliceSender {
     const { operations, violations, lostWrites } = slice;
     this.sent = { operations, violations, lostWrites };
     const { length, changed } = newsOf(sent.operations, operations, isAlike);
-    const { packed, rest } = this.packer.pack(changed);
     return {
       ...slice,
-      operations: { length, changed: rest },
-      packed,
+      operations: { length, changed: this.packer.pack(changed) },
       violations: newsOf(sent.violations, violations),
       lostWrites: newsOf(sent.lostWrites, lostWrites),
     };
@@ -87,12 +81,11 @@ export class SliceReceiver {
   private lists = EMPTY;
   private readonly unpacker = new Unpacker();
 
-  unpack({ packed, ...news }: SliceNews): Slice {
+  unpack(news: SliceNews): Slice {
     const { lists } = this;
     const { length, changed } = news.operations;
-    const all = [...this.unpacker.unpack(packed), ...changed];
     this.lists = {
-      operations: brought(lists.operations, { length, changed: all }),
+      operations: brought(lists.operations, { length, changed: this.unpacker.unpack(changed) }),
       violations: brought(lists.violations, news.violations),
       lostWrites: brought(lists.lostWrites, news.lostWrites),
     };

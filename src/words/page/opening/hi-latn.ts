@@ -44,7 +44,7 @@ export const hiLatn: OpeningMessages = {
   },
   bets: {
     paid: 'Payment hoga?',
-    left: 'Aakhir mein bachega?',
+    left: 'Aakhir mein kitna?',
     yes: 'Haan',
     no: 'Nahi',
     right: (p) => `Aapne sahi kaha: ${p.right}.`,

@@ -43,7 +43,7 @@ export const hi: OpeningMessages = {
   },
   bets: {
     paid: 'पेमेंट होगा?',
-    left: 'आख़िर में बचेगा?',
+    left: 'आख़िर में कितना?',
     yes: 'हाँ',
     no: 'नहीं',
     right: (p) => `आपने सही कहा: ${p.right}।`,
