@@ -5,6 +5,7 @@ import { contentPolicy, workerPolicy } from './src/build/content-policy.ts';
 import { firstFrame } from './src/build/first-frame.ts';
 import { FIRST_LOAD } from './src/build/first-load.ts';
 import { offline } from './src/build/offline.ts';
+import { plainExports } from './src/build/plain-exports.ts';
 import { reactModules } from './src/build/react-modules.ts';
 import { SINGLE, singleConfig, singleFile } from './src/build/single-file.ts';
 
@@ -17,7 +18,7 @@ const APART = [
 
 const config: ViteUserConfig = {
   base: './',
-  plugins: [react(), reactModules(), firstFrame()],
+  plugins: [react(), reactModules(), firstFrame(), plainExports()],
   worker: { format: 'es' },
   build: {
     target: 'es2023',

@@ -38,7 +38,7 @@ const pay = (visit: Visit, person: on.Person, amount: number): Locator =>
 const sentence = (page: Page, n: number, text: string): Locator =>
   system(page, n, 3).getByRole('button', { name: text });
 
-test('a stroke on one map cuts all, a payment is asked of all, and each ends in its sentence', async ({
+test('a stroke on one map cuts all, a payment is asked of all, and each ends in its sentence @prove', async ({
   page,
 }) => {
   const visit = await compared(page);

@@ -72,7 +72,7 @@ test.describe('at its own pace', () => {
     await playOpening(visit, byMouse(visit));
   });
 
-  test('by touch, with one thumb, in Hinglish @touch-only', async ({ page }) => {
+  test('by touch, with one thumb, in Hinglish @touch-only @prove', async ({ page }) => {
     const visit = await on.visit(page, 'hi-Latn');
     await playOpening(visit, byTouch(visit));
   });

@@ -1,0 +1,23 @@
+/**
+ * Vitest turns each use of an import into a call of a getter on a hash table, which a simulation does millions
+ * of times. Once a module has run, its exports become plain fields: the linter forbids exported variables.
+ */
+import type { Plugin } from 'vite';
+
+const SETTLE = `
+for (const [name, value] of Object.entries(__vite_ssr_exports__)) {
+  Object.defineProperty(__vite_ssr_exports__, name, { value, writable: true });
+}
+// V8 gives an object that serves as a prototype a fixed shape.
+for (const name in Object.create(__vite_ssr_exports__)) break;
+`;
+
+export const plainExports = (): Plugin => ({
+  name: 'plain-exports',
+  apply: (_, { mode }) => mode === 'test',
+  enforce: 'post',
+  transform: (code, id) =>
+    /\/src\/.*\.tsx?$/.test(id) && !id.includes('/node_modules/')
+      ? { code: code + SETTLE, map: null }
+      : null,
+});
