@@ -4,7 +4,7 @@
  * in the processor's cache, and only those are copied when a clone and its original go separate ways.
  */
 import { clientOf, ordinalOf } from '../model.ts';
-import type { OperationId } from '../model.ts';
+import type { ClientId, OperationId } from '../model.ts';
 
 const CLIENT_BITS = 3;
 const ORDINAL_BITS = 4;
@@ -29,6 +29,14 @@ export class ByOperation<T> {
     const ordinal = ordinalOf(id);
     const tile = this.rows[client >> CLIENT_BITS]?.[ordinal >> ORDINAL_BITS];
     return tile?.items[placeOf(client, ordinal)];
+  }
+
+  /** All of one client, by ordinal. */
+  ofClient(client: ClientId): T[] {
+    const row = this.rows[(client + 1) >> CLIENT_BITS] ?? [];
+    const isOwn = (item: T | undefined, place: number): item is T =>
+      item !== undefined && place === placeOf(client + 1, place >> CLIENT_BITS);
+    return row.flatMap((tile) => tile?.items.filter(isOwn) ?? []);
   }
 
   set(id: OperationId, item: T): void {

@@ -37,6 +37,11 @@ export class History {
     return this.byHand.map((position) => this.operations.at(position)!);
   }
 
+  /** Those of one client, in its order. */
+  ofClient(client: ClientId): readonly OperationRecord[] {
+    return this.positions.ofClient(client).map((position) => this.operations.at(position)!);
+  }
+
   /** Number of operations invoked. */
   get length(): number {
     return this.operations.length;
@@ -66,6 +71,10 @@ export class History {
     const record = this.operation(id);
     if (!record || record.invokedIndex >= events) return undefined;
     return record.finishedIndex < events ? record : draft(record, record.invokedIndex);
+  }
+
+  get hasHands(): boolean {
+    return this.byHand.length > 0;
   }
 
   /** Whether a hand made it. Hands act for few clients: of all others no record is looked up. */

@@ -1,28 +1,46 @@
 /** What the measures say of each operation, as `MARK` bits: kept as the history grows. */
-import { ChunkedList } from '../history/chunked-list.ts';
+
+const CHUNK_BITS = 11;
+const CHUNK = 1 << CHUNK_BITS;
 
 export class Marks {
-  private list = new ChunkedList<number>();
+  private length = 0;
+  private chunks: Uint8Array[] = [];
+  /** Whether a chunk may be written in place: no clone has it. */
+  private owns: boolean[] = [];
 
   /** By position in the history; a snapshot. */
   get bytes(): Uint8Array {
-    return new Uint8Array(this.list.toArray());
+    const bytes = new Uint8Array(this.length);
+    this.chunks.forEach((chunk, i) =>
+      bytes.set(chunk.subarray(0, this.length - i * CHUNK), i * CHUNK),
+    );
+    return bytes;
   }
 
   /** The next operation of the history was invoked. */
   began(): void {
-    this.list.push(0);
+    if (this.length++ % CHUNK > 0) return;
+    this.owns[this.chunks.length] = true;
+    this.chunks.push(new Uint8Array(CHUNK));
   }
 
   /** `position`: of the operation in the history. */
   add(position: number, marks: number): void {
-    const known = this.list.at(position)!;
-    if ((known | marks) !== known) this.list.set(position, known | marks);
+    const { chunks, owns } = this;
+    const chunk = position >> CHUNK_BITS;
+    if (!owns[chunk]) {
+      chunks[chunk] = chunks[chunk]!.slice();
+      owns[chunk] = true;
+    }
+    chunks[chunk]![position & (CHUNK - 1)]! |= marks;
   }
 
   clone(): Marks {
     const copy = new Marks();
-    copy.list = this.list.clone();
+    copy.length = this.length;
+    copy.chunks = this.chunks.slice();
+    copy.owns = this.owns.fill(false).slice();
     return copy;
   }
 }

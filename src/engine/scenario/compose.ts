@@ -97,7 +97,7 @@ class Composed implements Simulation {
   get history(): readonly OperationRecord[] {
     return this.clients.history.records;
   }
-  get operations(): Pick<History, 'length' | 'at'> {
+  get operations(): Pick<History, 'length' | 'at' | 'ofClient'> {
     return this.clients.history;
   }
   get hands(): readonly OperationRecord[] {

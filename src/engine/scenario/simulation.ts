@@ -106,7 +106,7 @@ export interface Simulation {
 
   readonly history: readonly OperationRecord[];
   /** The same for who looks at a few: no array is made of them. */
-  readonly operations: Pick<History, 'length' | 'at'>;
+  readonly operations: Pick<History, 'length' | 'at' | 'ofClient'>;
   /** Operations made by hand, in the order of invocation. */
   readonly hands: readonly OperationRecord[];
   operation(id: OperationId): OperationRecord | undefined;

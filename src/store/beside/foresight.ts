@@ -11,6 +11,7 @@ import type { Heard } from '../../worker/run/heard.ts';
 import type { OpenLine } from '../../worker/run/line.ts';
 import type { Tape } from '../../worker/run/messages.ts';
 import { ruleNow } from '../run/main-service.ts';
+import { countAhead } from '../run/meter-counts.ts';
 import type { Session } from '../run/session.ts';
 import { switched } from '../run/tuning.ts';
 import type { State } from '../state/state.ts';
@@ -77,7 +78,7 @@ export class Foresight {
     onRunFailed: () => this.fail(),
     onTrouble: () => this.fail(),
     onLoaded: ignore,
-    onSlice: ignore,
+    onSlice: countAhead,
     onFeed: ignore,
     onInside: ignore,
     onActed: ignore,

@@ -1,5 +1,6 @@
 /** What the two meters count: recounts of the operations, by the side of the network they were on. */
 import type { OperationRecord } from '../../engine/index.ts';
+import { askedSinceCut } from '../../store/run/meter-counts.ts';
 import type { State } from '../../store/state/state.ts';
 import type { Messages } from '../../words/en.ts';
 import { placeName } from '../../words/names.ts';
@@ -13,9 +14,12 @@ export interface AnsweredRow {
   readonly name: string;
   readonly answered: number;
   readonly closed: number;
+  /** Looked for in the whole history, each time. */
   readonly operations: readonly OperationRecord[];
 }
 
+/** The row that counts it. */
+type RowFor = (asked: Pick<OperationRecord, 'place' | 'service' | 'replica'>) => string | undefined;
 type Seen = Pick<State, 'scenario' | 'slice'>;
 
 /** Operations asked since the last open cut (all of them when nothing is cut), without open ones. */
@@ -31,55 +35,41 @@ export function sinceCut({ slice }: Seen): readonly OperationRecord[] {
 export function answeredRows(words: Messages, state: Seen): readonly AnsweredRow[] {
   const { scenario, slice } = state;
   const { groups } = slice;
+  const asked = askedSinceCut(slice);
+  const rowOf = (id: string, name: string, rowFor: RowFor): AnsweredRow => {
+    const own = asked.filter((some) => rowFor(some) === id);
+    return {
+      id,
+      name,
+      answered: own.reduce((sum, { answered }) => sum + answered, 0),
+      closed: own.reduce((sum, { closed }) => sum + closed, 0),
+      get operations() {
+        return sinceCut(state).filter((one) => rowFor(one) === id);
+      },
+    };
+  };
   if (groups.length > 1 && !hasTornCities(scenario)) {
     const sideOf = new Map(groups.flatMap(({ name, hosts }) => hosts.map((host) => [host, name])));
-    const rows = counted(state, (one) => sideOf.get(askedHost(scenario, one)));
-    return groups.map(({ name }) =>
-      rowOf(name, sideName(words, scenario, [name]), rows.get(name) ?? []),
-    );
+    const side: RowFor = (one) => sideOf.get(askedHost(scenario, one));
+    return groups.map(({ name }) => rowOf(name, sideName(words, scenario, [name]), side));
   }
   // By where people were when they asked: a city's customers use any of its copies.
   const cityOf = cityIn(scenario);
   const byPlace = scenario.sites.map(({ id }) => cityOf(id));
-  const rows = counted(state, ({ place }) => byPlace[place]);
+  const from: RowFor = ({ place }) => byPlace[place];
   const places = scenario.clients.map(({ id, site }) => {
     const { [id]: movedTo } = slice.faults.moved;
     return cityOf(scenario.hosts.find((host) => host.id === movedTo)?.site ?? site);
   });
-  const cities = [...new Set([...places, ...rows.keys()])];
+  const cities = [...new Set([...places, ...asked.flatMap((some) => from(some) ?? [])])];
   return cities.map((city) => {
-    const operations = rows.get(city) ?? [];
     const people = scenario.clients.filter(({ site }) => cityOf(site) === city);
     const [only] = people.length === 1 ? people : [];
-    const alone = operations.every(({ client }) => scenario.clients[client] === only);
-    const name = only && alone ? homeOf(words, only) : placeName(words, city);
-    return rowOf(city, name, operations);
+    const alone = asked.every(
+      (some) => from(some) !== city || scenario.clients[some.client ?? -1] === only,
+    );
+    return rowOf(city, only && alone ? homeOf(words, only) : placeName(words, city), from);
   });
-}
-
-function rowOf(id: string, name: string, operations: readonly OperationRecord[]): AnsweredRow {
-  const answered = operations.filter(isAnswered).length;
-  return { id, name, operations, answered, closed: operations.length };
-}
-
-/** A crowd asks by the thousand: each operation is looked at once. */
-function counted(
-  state: Seen,
-  rowFor: (one: OperationRecord) => string | undefined,
-): Map<string, OperationRecord[]> {
-  const rows = new Map<string, OperationRecord[]>();
-  for (const one of sinceCut(state)) {
-    const row = rowFor(one);
-    if (row === undefined) continue;
-    const found = rows.get(row);
-    if (found) found.push(one);
-    else rows.set(row, [one]);
-  }
-  return rows;
-}
-
-function isAnswered(one: OperationRecord): boolean {
-  return one.outcome === 'ok' || one.outcome === 'declined';
 }
 
 /**

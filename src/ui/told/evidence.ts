@@ -1,5 +1,7 @@
 /** Verdicts in words: a contradiction's sentence, and the one order that fits. See why has the rest. */
 import type { FoundViolation, OperationRecord, Scenario, Verdict } from '../../engine/index.ts';
+import { isAnswered } from '../../store/run/recounts.ts';
+import type { Outcomes } from '../../store/run/recounts.ts';
 import type { Messages } from '../../words/en.ts';
 import { personName } from '../../words/names.ts';
 import { amountAsked } from './phone-text.ts';
@@ -136,7 +138,7 @@ function forkText(all: Case, violation: FoundViolation, blame: OperationRecord):
 
 /** Operations that were answered: the answers a verdict is about. */
 export function answersOf(operations: readonly OperationRecord[]): readonly OperationRecord[] {
-  return operations.filter((one) => one.outcome === 'ok' || one.outcome === 'declined');
+  return operations.filter(isAnswered);
 }
 
 /**
@@ -169,11 +171,10 @@ export function oneOrder(
 export function plainHeadline(
   { verdict: says }: Messages,
   verdict: Verdict,
-  answers: readonly OperationRecord[],
-  operations: readonly OperationRecord[],
+  { answered, closed }: Outcomes,
 ): string {
   if (verdict === 'unknown') return says.notKnown;
-  if (answers.length > 0) return says.fits;
+  if (answered > 0) return says.fits;
   // Refused, or left without an answer, is not the same as not asked.
-  return operations.some(({ outcome }) => outcome !== null) ? says.nobodyAnswered : says.nothingYet;
+  return closed > 0 ? says.nobodyAnswered : says.nothingYet;
 }

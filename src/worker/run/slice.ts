@@ -32,7 +32,7 @@ function phoneOf(
   looked: LookedAt,
 ): Phone {
   const { key } = looked;
-  const own = simulation.history.filter((record) => record.client === index);
+  const own = simulation.operations.ofClient(index);
   // Everybody knew the balance the run began with.
   const initial = simulation.scenario.services[client.service]?.initial[key] ?? null;
   let known: Value = { id: 0, ...simulation.begins(client.service, key) };
@@ -147,9 +147,9 @@ const RESTLESS = [
 /** Two slices with equal keys say the same. */
 export function sliceKey(slice: Slice): string {
   const { operations, violations, lostWrites, ...rest } = slice;
-  const closed = operations.reduce((n, { outcome }) => n + (outcome === null ? 0 : 1), 0);
   const late = slice.phones.map(({ outOfDateBy }) => outOfDateBy !== null);
-  const lengths = [operations.length, closed, violations.length, lostWrites.length];
+  // How many operations have ended, the meters say.
+  const lengths = [operations.length, violations.length, lostWrites.length];
   return JSON.stringify([lengths, late, rest], (name, value: unknown) =>
     RESTLESS.includes(name) ? undefined : value,
   );

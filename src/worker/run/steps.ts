@@ -62,20 +62,19 @@ export const stepsOf = (simulation: Simulation): Steps => new StepReader().read(
 /** All moments of a run that goes on: those that are known are not read again. */
 export class StepKeeper {
   private readonly reader = new StepReader();
-  private kept: Steps | null = null;
+  private readonly kept: Record<Stride, Micros[]> = {
+    event: [],
+    decision: [],
+    fault: [],
+    contradiction: [],
+    told: [],
+  };
 
+  /** Ascending. The lists grow with the next call. */
   read(simulation: Simulation): Steps {
-    const { kept } = this;
     const news = this.reader.read(simulation);
-    this.kept = kept
-      ? {
-          event: kept.event.concat(news.event),
-          decision: kept.decision.concat(news.decision),
-          fault: kept.fault.concat(news.fault),
-          contradiction: kept.contradiction.concat(news.contradiction),
-          told: kept.told.concat(news.told),
-        }
-      : news;
+    for (const [stride, moments] of Object.entries(this.kept))
+      for (const at of Float64Array.from(news[stride as Stride]).sort()) moments.push(at);
     return this.kept;
   }
 }
@@ -94,30 +93,26 @@ export function nextStep(
   return nearest;
 }
 
-/** The column in which a moment lies: the last whose edge is not after it; -1 = before all of them. */
-function columnOf(at: Micros, edges: readonly Micros[]): number {
-  let [low, high] = [0, edges.length];
+/** How many of the ascending moments are before `time`. */
+function before(time: Micros, moments: readonly Micros[]): number {
+  let [low, high] = [0, moments.length];
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (edges[middle]! <= at) low = middle + 1;
+    if (moments[middle]! < time) low = middle + 1;
     else high = middle;
   }
-  return low - 1;
+  return low;
 }
 
-/** How many there are between each of the ascending `edges` and the next, up to the moment `until`. */
+/** How many of a keeper's steps lie between each of the ascending `edges` and the next, up to the moment `until`. */
 export function countsOf(
   steps: Steps,
   edges: readonly Micros[],
   until: Micros,
 ): Readonly<Record<StepKind, readonly number[]>> {
   const count = (moments: readonly Micros[]): number[] => {
-    const counts = Array.from({ length: edges.length - 1 }, () => 0);
-    for (const at of moments) {
-      const column = at <= until ? columnOf(at, edges) : -1;
-      if (column in counts) counts[column]!++;
-    }
-    return counts;
+    const upTo = edges.map((edge) => before(Math.min(edge, Math.floor(until) + 1), moments));
+    return upTo.slice(1).map((sum, column) => sum - upTo[column]!);
   };
   return {
     event: count(steps.event),

@@ -1,5 +1,6 @@
 /** What the painter polls once a frame: it reads the application without subscribing to it. */
 import type { OperationRecord } from '../../../engine/index.ts';
+import { madeByHand } from '../../../store/run/recounts.ts';
 import type { App, FlightFrame } from '../../../store/state/app.ts';
 import type { Messages } from '../../../words/en.ts';
 import type { FrameSource } from '../../map/use-painter.ts';
@@ -7,11 +8,8 @@ import type { OwnPage } from '../../base/own-page.ts';
 import { dotsOf } from './dots.ts';
 
 /** Only what hands did is labelled; a crowd's thousands are not looked up. */
-function byHand(operations: readonly OperationRecord[]): ReadonlyMap<number, OperationRecord> {
-  const hands = new Map<number, OperationRecord>();
-  for (const one of operations) if (one.byHand) hands.set(one.id, one);
-  return hands;
-}
+const byHand = (operations: readonly OperationRecord[]): ReadonlyMap<number, OperationRecord> =>
+  new Map(madeByHand(operations).map((one) => [one.id, one]));
 
 export function createFrameSource(app: App, words: Messages, own?: OwnPage): FrameSource {
   let epoch = 0;

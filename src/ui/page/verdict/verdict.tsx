@@ -3,6 +3,7 @@ import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { OperationRecord, Verdict as EngineVerdict } from '../../../engine/index.ts';
 import { lookedAt } from '../../../store/run/looked.ts';
+import { outcomesOf, witnessesOf } from '../../../store/run/recounts.ts';
 import type { State } from '../../../store/state/state.ts';
 import type { Messages } from '../../../words/en.ts';
 import { ToolIcon, TrackIcon } from '../../base/icons/icons.tsx';
@@ -35,13 +36,11 @@ export function Verdict() {
   );
   const { operations, violations, verdict, agree } = slice;
   const first = violations[0];
-  const key = first?.key;
   const all = useMemo(() => {
-    // A contradiction is about one key, and a crowd asks about many.
-    const told = key === undefined ? [] : operations.filter(({ op }) => op.key === key);
+    const told = first ? witnessesOf(first, operations) : [];
     return caseOf(words, scenario, opening ? operations : told);
-  }, [words, scenario, operations, opening, key]);
-  const answers = useMemo(() => answersOf(operations), [operations]);
+  }, [words, scenario, operations, opening, first]);
+  const outcomes = useMemo(() => outcomesOf(operations), [operations]);
   const order = useMemo(
     () => (verdict === 'ok' && opening ? oneOrder(operations) : null),
     [operations, verdict, opening],
@@ -49,13 +48,12 @@ export function Verdict() {
   // What merges is no register: copies may tell different stories, and none of them is wrong.
   const { merges } = lookedAt(scenario);
   const sold = useMemo(() => oversold({ scenario, slice }), [scenario, slice]);
-  const kind = merges && !sold ? 'unknown' : trackOf(sold ? 'violated' : verdict, answers.length);
+  const kind =
+    merges && !sold ? 'unknown' : trackOf(sold ? 'violated' : verdict, outcomes.answered);
   const text = useMemo(() => first && violationText(all, first), [all, first]);
   const { nowAgreeShort, nowDiffer } = words.verdict;
   const merged = sold ? words.verdict.paidFrom(sold) : agree ? nowAgreeShort : nowDiffer;
-  const headline = merges
-    ? merged
-    : (text?.headline ?? plainHeadline(words, verdict, answers, operations));
+  const headline = merges ? merged : (text?.headline ?? plainHeadline(words, verdict, outcomes));
   return (
     <section
       className="board"
@@ -73,10 +71,10 @@ export function Verdict() {
           {text ? (
             <Tenses detail={text.detail} />
           ) : (
-            <Checked answers={answers} term={!merges && !opening} />
+            <Checked operations={operations} term={!merges && !opening} />
           )}
         </p>
-        {(first || (!opening && answers.length > 0)) && (
+        {(first || (!opening && outcomes.answered > 0)) && (
           <button type="button" className="verdict-why" onClick={() => actions.openPanel('why')}>
             <span>{words.verdict.seeWhy}</span>
             <ToolIcon kind="onward" />
@@ -96,20 +94,15 @@ function trackOf(verdict: EngineVerdict, answers: number): Track {
 
 /** How many answers the verdict rests on; the number opens them. Nothing, while it rests on none. */
 function Checked(props: {
-  readonly answers: readonly OperationRecord[];
+  readonly operations: readonly OperationRecord[];
   /** By its name, which the introduction has not explained yet. */
   readonly term: boolean;
 }) {
-  const { answers, term } = props;
+  const { operations, term } = props;
   const words = useWords();
   const actions = useActions();
-  // Counted once a slice, not on every frame: a crowd asks ten thousands of times.
-  const operations = useApp(({ slice }) => slice.operations);
-  const pending = useMemo(
-    () => operations.reduce((n, one) => n + (one.outcome === 'unknown' ? 1 : 0), 0),
-    [operations],
-  );
-  if (answers.length === 0 && pending === 0) return null;
+  const { answered, unknown: pending } = outcomesOf(operations);
+  if (answered === 0 && pending === 0) return null;
   return (
     <>
       <button
@@ -118,11 +111,11 @@ function Checked(props: {
         onClick={() =>
           actions.openPanel(
             'operations',
-            answers.map((one) => one.id),
+            answersOf(operations).map((one) => one.id),
           )
         }
       >
-        {words.verdict.checked({ answers: answers.length })}
+        {words.verdict.checked({ answers: answered })}
       </button>
       {(pending > 0 || term) && ' · '}
       {pending > 0 && words.verdict.notKnownWhy({ pending })}

@@ -3,6 +3,7 @@
  * phones and the verdict say below. Nothing in it leads outside, and every colour is its own.
  */
 import { ruleNow } from '../../../store/run/main-service.ts';
+import { outcomesOf } from '../../../store/run/recounts.ts';
 import type { State } from '../../../store/state/state.ts';
 import { SvgContext, escaped } from '../../../view/svg-context.ts';
 import { textWidth } from '../../../view/text-width.ts';
@@ -11,7 +12,7 @@ import { moment, rupees } from '../../../words/format.ts';
 import { personName } from '../../../words/names.ts';
 import { captionText, ruleText } from '../../told/caption-text.ts';
 import { readPalette } from '../../map/palette.ts';
-import { answersOf, caseOf, violationText, plainHeadline } from '../../told/evidence.ts';
+import { caseOf, violationText, plainHeadline } from '../../told/evidence.ts';
 import { CARRIED, carriedFonts } from './font.ts';
 import { stillOf } from './still.ts';
 
@@ -86,7 +87,7 @@ export function below(words: Messages, state: State): readonly Said[] {
   const [first] = violations;
   const headline = first
     ? violationText(caseOf(words, scenario, operations), first).headline
-    : plainHeadline(words, verdict, answersOf(operations), operations);
+    : plainHeadline(words, verdict, outcomesOf(operations));
   const phones = slice.phones.flatMap(({ name, balance }) =>
     balance === null ? [] : [`${personName(words, name)}: ${rupees(balance)}`],
   );

@@ -6,6 +6,8 @@ import type { Messages } from '../../../words/en.ts';
 import { loadProof } from '../../../words/load-proof.ts';
 import { MarkRow } from '../../base/icons/icons.tsx';
 import { lookedAt } from '../../../store/run/looked.ts';
+import { countContradicting } from '../../../store/run/meter-counts.ts';
+import { outcomesOf } from '../../../store/run/recounts.ts';
 import type { State } from '../../../store/state/state.ts';
 import { useActions, useApp, useWords } from '../../base/context.ts';
 import { useLate } from '../../base/late.ts';
@@ -19,15 +21,21 @@ const MARKS_BELOW = 20;
 /** Marks that fit beside the name of a place. */
 const MARKS_SHOWN = 5;
 
+/** The answers that contradict, or else all. */
+function storyIds(slice: State['slice']): readonly number[] {
+  const bad = contradicting({ slice });
+  return bad.length > 0 ? bad : answersOf(slice.operations).map(({ id }) => id);
+}
+
 function useMeters() {
   const words = useWords();
   const [scenario, slice] = useApp(useShallow((state) => [state.scenario, state.slice]));
   return useMemo(
     () => ({
       rows: answeredRows(words, { scenario, slice }),
-      bad: contradicting({ slice }),
-      answers: answersOf(slice.operations),
-      asked: slice.operations.some(({ outcome }) => outcome !== null),
+      bad: countContradicting(slice),
+      outcomes: outcomesOf(slice.operations),
+      behindStory: () => storyIds(slice),
       cut: slice.cutSince !== null,
       parted: slice.groups.length > 1,
     }),
@@ -76,7 +84,7 @@ export function Meters() {
 /** Copies that merge may each tell their own story: whether it is one is not asked. */
 const isMerging = ({ scenario }: State): boolean => lookedAt(scenario).merges;
 
-function SideBySide({ rows: places, bad, answers, asked, cut }: Counted) {
+function SideBySide({ rows: places, bad, outcomes, behindStory, cut }: Counted) {
   const merges = useApp(isMerging);
   const says = useLate(merges ? loadProof : null);
   const words = useWords();
@@ -117,24 +125,22 @@ function SideBySide({ rows: places, bad, answers, asked, cut }: Counted) {
             {words.meters.story}
           </button>
         </h2>
-        {answers.length === 0 || merges ? (
+        {outcomes.answered === 0 || merges ? (
           <p className="meter-none">
             {merges && says?.merged.notAsked}
-            {!merges && (asked ? words.verdict.nobodyAnswered : words.meters.none)}
+            {!merges && (outcomes.closed > 0 ? words.verdict.nobodyAnswered : words.meters.none)}
           </p>
         ) : (
           <button
             type="button"
             className="meter-big"
-            onClick={() =>
-              actions.openPanel('operations', bad.length > 0 ? bad : answers.map((one) => one.id))
-            }
+            onClick={() => actions.openPanel('operations', behindStory())}
           >
-            <b>{bad.length > 0 ? words.meters.no({ bad: bad.length }) : words.meters.yes}</b>
+            <b>{bad > 0 ? words.meters.no({ bad }) : words.meters.yes}</b>
             <span>
-              {bad.length > 0
-                ? words.meters.contradict({ of: answers.length })
-                : words.meters.allFit({ of: answers.length })}
+              {bad > 0
+                ? words.meters.contradict({ of: outcomes.answered })
+                : words.meters.allFit({ of: outcomes.answered })}
             </span>
             <span className="sr-only">{words.meters.showThem}</span>
           </button>
@@ -160,13 +166,13 @@ function RowCount({ row, marks }: { readonly row: AnsweredRow; readonly marks: b
 }
 
 /** Each half opens its meter. Names stand where they fit, else figures alone. */
-function OneLine({ rows, parted, bad, answers }: Counted) {
+function OneLine({ rows, parted, bad, outcomes }: Counted) {
   const merges = useApp(isMerging);
   const says = useLate(merges ? loadProof : null);
   const words = useWords();
   const actions = useActions();
-  const judged = bad.length > 0 ? words.meters.no({ bad: bad.length }) : words.meters.yes;
-  const story = merges ? says?.merged.notAsked : answers.length === 0 ? '–' : judged;
+  const judged = bad > 0 ? words.meters.no({ bad }) : words.meters.yes;
+  const story = merges ? says?.merged.notAsked : outcomes.answered === 0 ? '–' : judged;
   const named = parted && rows.length <= ROWS_AT_MOST;
   const figures = parted ? rows : [totalOf(rows)];
   return (
