@@ -48,9 +48,12 @@ export const STEPS = 16;
 
 /** The operation of a client that an id is about: itself, or the wish that a service carries out by steps. */
 export function wishOf(id: OperationId): OperationId {
-  const client = clientOf(id);
-  return client < CALLERS ? id : operationId(client % CALLERS, Math.floor(ordinalOf(id) / STEPS));
+  return id < FIRST_CALL ? id : wishOfCall(id);
 }
+
+const FIRST_CALL = (CALLERS + 1) * ORDINALS;
+const wishOfCall = (id: OperationId): OperationId =>
+  operationId(clientOf(id) % CALLERS, Math.floor(ordinalOf(id) / STEPS));
 
 /**
  * The same time, as an integer where it fits one. V8 keeps a field that has once been given a whole number in
@@ -325,6 +328,11 @@ export interface Protocol<T extends ProtocolTypes> extends Answering {
   carries(message: T['Message']): readonly VersionId[];
   /** The client operation this message serves, or 0 (heartbeats, votes, background repair). */
   serves(message: T['Message']): OperationId;
+  /**
+   * The numbers among a message's own fields, in their order, `true` as 1: what the trace takes of it. Only
+   * for speed: null or absent, the trace looks for them.
+   */
+  numbers?(message: T['Message']): readonly number[] | null;
   facts(state: T['State']): ReplicaFacts;
   /** Whether this replica keeps a copy of the key for itself. */
   responsible(state: T['State'], key: Key): boolean;

@@ -2,14 +2,19 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { imported } from '../../src/engine/checker/imported.ts';
+import { Lineage, inOneLine } from '../../src/engine/checker/lineage.ts';
 import { SessionChecker } from '../../src/engine/checker/sessions.ts';
 import { ByOperation } from '../../src/engine/history/by-operation.ts';
 import { eventsOf, History } from '../../src/engine/history/recorder.ts';
+import { Marks } from '../../src/engine/measure/marks.ts';
 import { SessionRounds } from '../../src/engine/measure/session-rounds.ts';
 import { Stamps, byStamp } from '../../src/engine/measure/stamps.ts';
-import { operationId } from '../../src/engine/model.ts';
+import { clientOf, operationId } from '../../src/engine/model.ts';
 import { cloneHints, dropHints, noHints, putHint } from '../../src/engine/protocol/dynamo/hints.ts';
-import type { Hint } from '../../src/engine/protocol/dynamo/types.ts';
+import { Remembered } from '../../src/engine/protocol/dynamo/remembered.ts';
+import { timerOf } from '../../src/engine/protocol/dynamo/timer-name.ts';
+import type { Hint, Version } from '../../src/engine/protocol/dynamo/types.ts';
+import { createRegisters } from '../../src/engine/protocol/state-machine/register.ts';
 import { litmus } from './litmus.ts';
 
 const idOf = (clients: number, ordinals: number) =>
@@ -30,6 +35,11 @@ test('what is kept by operation is a map, and clones go their own ways', () => {
       const ids = commands.map(({ id }) => id);
       for (const { kept, model } of all) {
         expect(ids.map((id) => kept.get(id))).toEqual(ids.map((id) => model.get(id)));
+        for (const client of new Set(ids.map(clientOf))) {
+          const own = [...model].filter(([id]) => clientOf(id) === client);
+          const inOrder = own.toSorted(([a], [b]) => a - b).map(([, item]) => item);
+          expect(kept.ofClient(client)).toEqual(inOrder);
+        }
       }
     }),
     { numRuns: 50 },
@@ -74,10 +84,8 @@ test.each([
   const stamp = (): void => records.slice(0, 2).forEach(({ id }, at) => stamps.set(id, [at, 0]));
   if (when === 'before') stamp();
   for (const event of eventsOf(records)) {
-    rounds.push(
-      event,
-      records.find(({ id }) => id === event.operation)!,
-    );
+    const record = records.find(({ id }) => id === event.operation)!;
+    rounds.push(event, event.type === 'invoke' ? { ...record, outcome: null } : record);
   }
   if (when === 'after') stamp();
   const read = records[2]!;
@@ -94,4 +102,93 @@ test('the history tells an operation as it was at an earlier event', () => {
   history.complete(id, 9, { outcome: 'unknown', why: 'timed-out', answeredBy: [] });
   const then = [0, 1, 2].map((events) => history.operationAt(id, events));
   expect(then).toEqual([undefined, open, history.operation(id)]);
+});
+
+test('a replica remembers the 16 greatest ids of each client, each as it came first', () => {
+  const kind = fc.oneof({ arbitrary: fc.constant('put'), weight: 30 }, KIND);
+  const command = fc.record({ kind, on: fc.nat(1), id: idOf(1, 40) });
+  fc.assert(
+    fc.property(fc.array(command, { maxLength: 200, size: 'max' }), (commands) => {
+      const all = [{ kept: new Remembered(), model: new Map<number, Version>() }];
+      for (const { kind, on, id } of commands) {
+        const { kept, model } = all[on % all.length]!;
+        const version = { value: { id } } as Version;
+        if (kind === 'clone') all.push({ kept: kept.clone(), model: new Map(model) });
+        kept.add(version);
+        if (!model.has(id)) model.set(id, version);
+      }
+      for (const { kept, model } of all) {
+        for (const { id } of commands) {
+          const later = [...model.keys()].filter((it) => it > id && clientOf(it) === clientOf(id));
+          expect(kept.of(id)).toBe(later.length < 16 ? model.get(id) : undefined);
+        }
+      }
+    }),
+    { numRuns: 50 },
+  );
+});
+
+test('the name of a time-out is that of its own operation, whichever was asked for before', () => {
+  const ids = [operationId(0, 0), operationId(0, 1), operationId(256, 1), operationId(0, 1)];
+  expect(ids.map(timerOf)).toEqual(ids.map((id) => `operation/${id}`));
+});
+
+test('of two ranks in one line the greater descends from the other, whatever becomes known later', () => {
+  const link = fc.tuple(fc.integer({ min: 1, max: 12 }), fc.nat(12));
+  let compared = 0;
+  fc.assert(
+    fc.property(fc.array(link, { maxLength: 20, size: 'max' }), (links) => {
+      const lineage = new Lineage();
+      const ranked: (readonly [version: number, rank: number])[] = [];
+      for (const [version, parent] of links) {
+        if (version !== parent) lineage.link(version, parent);
+        ranked.push([version, lineage.rankOf(version)], [parent, lineage.rankOf(parent)]);
+      }
+      for (const [a, older] of ranked) {
+        for (const [b, newer] of ranked.filter(([, it]) => inOneLine(older, it) && it >= older)) {
+          expect(lineage.kinship(a, b)).toBe(newer > older ? 'ancestor' : 'same');
+          if (newer > older) compared++;
+        }
+      }
+    }),
+    { numRuns: 50 },
+  );
+  expect(compared).toBeGreaterThan(100);
+});
+
+test('a replica that holds another value does not take over what others made of an entry', () => {
+  const machine = createRegisters({ a: 100 });
+  const paying = (ordinal: number, amount: number) => {
+    const op = { f: 'update', key: 'a', change: { kind: 'pay', amount } } as const;
+    return { id: operationId(0, ordinal), client: 0, op };
+  };
+  const [first, second, apart, poor] = Array.from({ length: 4 }, () => machine.initial());
+  machine.apply(apart!, paying(0, 30), 1, 1);
+  machine.apply(poor!, paying(0, 95), 1, 1);
+  const request = paying(1, 10);
+  const states = [first!, second!, apart!, poor!];
+  const replies = states.map((state) => machine.apply(state, request, 2, 1));
+  expect(replies.map(({ outcome }) => outcome)).toEqual(['ok', 'ok', 'ok', 'declined']);
+  expect(replies[1]).toBe(replies[0]);
+  const left = states.map((state) => machine.versions(state)[0]!.value.data);
+  expect(left).toEqual([90, 90, 60, 5]);
+  // Nor what they made of it at another place of their logs.
+  const later = machine.initial();
+  machine.apply(machine.initial(), request, 2, 1);
+  machine.apply(later, request, 2 + 128, 1);
+  expect(machine.versions(later)[0]!.stamp[0]).toBe(130);
+});
+
+test('marks of a clone and of its original go their own ways, in every chunk', () => {
+  const marks = new Marks();
+  for (let i = 0; i < 5000; i++) marks.began();
+  marks.add(0, 1);
+  const clone = marks.clone();
+  clone.began();
+  clone.add(0, 2);
+  clone.add(5000, 4);
+  marks.add(4999, 8);
+  const marked = ({ bytes }: Marks) => [bytes.length, ...[...bytes.entries()].filter(([, m]) => m)];
+  expect(marked(marks)).toEqual([5000, [0, 1], [4999, 8]]);
+  expect(marked(clone)).toEqual([5001, [0, 3], [5000, 4]]);
 });

@@ -7,11 +7,8 @@ import { Trace } from '../../engine/kernel/trace.ts';
 /** Hashes nothing. */
 class NoTrace extends Trace {
   override event(): void {}
-  override integer(): void {}
-  override whole(): void {}
-  override text(): void {}
-  override numbers(): void {}
-  override deeply(): void {}
+  override message(): void {}
+  protected override fold(): void {}
 }
 
 /** Records nothing. */

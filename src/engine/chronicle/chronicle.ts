@@ -20,6 +20,8 @@ const FOLD_WITHIN: Micros = 3_000_000;
 /** ... and no more lines than this have begun since, for each service. */
 const FOLD_REACH = 16;
 
+/** More than there are kinds of happenings. */
+const KINDS = 256;
 const NOWHERE = -1;
 const NOTHING: readonly never[] = [];
 
@@ -60,6 +62,8 @@ export class Chronicle implements Observer {
   private readonly world: World;
   private attached: Attached | null = null;
   private entries: Entry[] = [];
+  /** Of each entry, its kind and its slot in one number: the latest are searched for every note. */
+  private topics: number[] = [];
   private begun = 0;
   /** Names what is written by this chronicle alone, since it was last cloned. */
   private pen = {};
@@ -85,6 +89,7 @@ export class Chronicle implements Observer {
     this.pen = {};
     // What is no longer told would only be held on to.
     copy.entries = this.entries.slice(-CHRONICLE_LINES);
+    copy.topics = this.topics.slice(-CHRONICLE_LINES);
     copy.begun = this.begun;
     copy.violations = this.violations;
     copy.lostWrites = this.lostWrites;
@@ -156,6 +161,12 @@ export class Chronicle implements Observer {
     const measurer = this.attached?.measurer;
     if (!measurer) return;
     const { foundViolations, foundLostWrites, reunitedAt } = measurer;
+    const isTold =
+      this.violations === foundViolations.length && this.lostWrites === foundLostWrites.length;
+    if (!isTold || reunitedAt !== this.reunitedAt) this.catchUp(now, measurer);
+  }
+
+  private catchUp(now: Micros, { foundViolations, foundLostWrites, reunitedAt }: Measurer): void {
     while (this.violations < foundViolations.length) {
       const violation = foundViolations.at(this.violations++)!;
       const client = this.attached?.history.operation(violation.blame)?.client ?? -1;
@@ -179,7 +190,8 @@ export class Chronicle implements Observer {
     const listed = chorus ? [actor] : (lists?.(happening) ?? NOTHING);
     const hands = record?.byHand === false ? NOTHING : this.handsIn(telling, happening);
     const events = this.attached?.history.events ?? 0;
-    const entry = this.repeated(now, slot, telling, happening, hands, record);
+    const topic = slot * KINDS + telling.number;
+    const entry = this.repeated(now, topic, telling, happening, hands, record);
     if (entry) {
       entry.last = now;
       entry.count++;
@@ -193,6 +205,7 @@ export class Chronicle implements Observer {
     }
     const { pen } = this;
     const serial = this.begun++;
+    this.topics.push(topic);
     this.entries.push({
       pen,
       serial,
@@ -211,12 +224,13 @@ export class Chronicle implements Observer {
     // Rarely, so that most additions move nothing.
     if (this.entries.length > 2 * CHRONICLE_LINES) {
       this.entries = this.entries.slice(-CHRONICLE_LINES);
+      this.topics = this.topics.slice(-CHRONICLE_LINES);
     }
   }
 
   private handsIn(telling: Telling, happening: Happening): readonly OperationId[] {
     const history = this.attached?.history;
-    if (!history || !telling.names) return NOTHING;
+    if (!history?.hasHands || !telling.names) return NOTHING;
     const names = telling.names(happening);
     for (let i = 0; i < names.length; i++)
       if (history.isByHand(names[i]!)) return handsAmong(names, history);
@@ -226,17 +240,17 @@ export class Chronicle implements Observer {
   /** The line that this repeats, to be written; or null. */
   private repeated(
     now: Micros,
-    slot: Slot,
+    topic: number,
     telling: Telling,
     happening: Happening,
     hands: readonly OperationId[],
     record: OperationRecord | undefined,
   ): Entry | null {
-    const { entries } = this;
-    const reach = FOLD_REACH * this.world.services.length;
-    for (let i = entries.length - 1; i >= 0 && i >= entries.length - reach; i--) {
+    const { entries, topics } = this;
+    const oldest = Math.max(0, topics.length - FOLD_REACH * this.world.services.length);
+    for (let i = topics.length - 1; i >= oldest; i--) {
+      if (topics[i] !== topic) continue;
       const entry = entries[i]!;
-      if (entry.telling !== telling || entry.slot !== slot) continue;
       if (telling.atOnce && entry.last !== now) continue;
       if (hands !== entry.hands && String(hands) !== String(entry.hands)) continue;
       if (telling.joins?.(entry.happening, happening, entry.record, record) === false) continue;
@@ -248,8 +262,9 @@ export class Chronicle implements Observer {
 
   /** What is equal by name and still two lines: a new round of asking, a commit without a crowd. */
   private goesOn(happening: Happening): boolean {
-    if (happening.kind === 'gathering' && happening.have > 1) return true;
-    return (happening.kind !== 'gathering' && happening.kind !== 'committed') || this.crowded;
+    const { kind } = happening;
+    if (kind === 'gathering') return happening.have > 1 || this.crowded;
+    return kind !== 'committed' || this.crowded;
   }
 
   /** Hands make few operations; where a crowd asks, entries are counted together. */

@@ -196,16 +196,19 @@ const TELLINGS: { readonly [K in Happening['kind']]: Telling<Extract<Happening, 
   reunited: { atOnce: true },
 };
 
+/** With its number among all kinds. */
+export type Numbered = Telling & { readonly number: number };
+
 /** All of one shape, since they are looked at for every note. A telling is only asked about its own kind. */
 const BY_KIND = /* @__PURE__ */ byKind();
 
-function byKind(): ReadonlyMap<string, Telling> {
+function byKind(): ReadonlyMap<string, Numbered> {
   return new Map(
-    Object.entries(TELLINGS as Record<string, Telling>).map(([kind, telling]) => {
+    Object.entries(TELLINGS as Record<string, Telling>).map(([kind, telling], number) => {
       const { joins, names, lists, chorus, atOnce } = telling;
-      return [kind, { joins, names, lists, chorus, atOnce } as Telling];
+      return [kind, { joins, names, lists, chorus, atOnce, number } as Numbered];
     }),
   );
 }
 
-export const tellingOf = ({ kind }: Happening): Telling => BY_KIND.get(kind)!;
+export const tellingOf = ({ kind }: Happening): Numbered => BY_KIND.get(kind)!;

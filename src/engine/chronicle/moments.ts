@@ -6,22 +6,22 @@ import { ChunkedList } from '../history/chunked-list.ts';
 import type { Observer, Slot } from '../kernel/ports.ts';
 import type { Micros } from '../model.ts';
 
-const LEADING: ReadonlySet<string> = new Set(['became-leader', 'stepped-down']);
-
 export class Moments implements Observer {
   /** Each once, ascending. */
   times = new ChunkedList<Micros>();
   /** Ascending. */
   led: readonly Micros[] = [];
+  private last: Micros = -1;
 
   noted(now: Micros, _slot: Slot, { kind }: { readonly kind: string }): void {
-    if (this.times.at(this.times.length - 1) !== now) this.times.push(now);
-    if (LEADING.has(kind)) this.led = [...this.led, now];
+    if (this.last !== now) this.times.push((this.last = now));
+    if (kind === 'became-leader' || kind === 'stepped-down') this.led = [...this.led, now];
   }
 
   clone(): Moments {
     const copy = new Moments();
     copy.times = this.times.clone();
+    copy.last = this.last;
     copy.led = this.led;
     return copy;
   }

@@ -22,11 +22,14 @@ const whole = (micros: number): Micros => Math.min(Math.round(micros), DELAY_MAX
 
 /** The delay that a uniform draw in [0, 1) stands for; greater draws, greater delays (per part). */
 export function sample(delay: Delay, draw: number): Micros {
+  return delay.kind === 'uniform' ? between(delay.min, delay.max, draw) : sampleOther(delay, draw);
+}
+
+/** Apart, so that the usual one is small enough to be inlined. */
+function sampleOther(delay: Exclude<Delay, { kind: 'uniform' }>, draw: number): Micros {
   switch (delay.kind) {
     case 'constant':
       return delay.micros;
-    case 'uniform':
-      return between(delay.min, delay.max, draw);
     case 'exponential':
       return whole((delay.min ?? 0) - delay.mean * ln(1 - draw));
     case 'pareto':

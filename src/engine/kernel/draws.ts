@@ -37,7 +37,7 @@ export function purpose(name: string): Purpose {
 }
 
 /** The upper half of a whole number beyond 32 bits. */
-export const upper = (x: number): number => Math.floor(x / 2 ** 32) | 0;
+export const upper = (x: number): number => Math.floor(x * 2 ** -32) | 0;
 
 /** Identity of one attempt of a client operation, as the start of a chain of messages. Positive. */
 export function attemptCause(id: OperationId, attempt: number): number {
@@ -47,6 +47,26 @@ export function attemptCause(id: OperationId, attempt: number): number {
 /** Identity of the `ordinal`-th firing of a replica's timer, as the start of a chain. Negative. */
 export function timerCause(slot: number, timerHash: number, ordinal: number): number {
   return -1 - ((mix(timerHash, slot) >>> 0) * 2 ** 20 + (ordinal % 2 ** 20));
+}
+
+/** The key of the next draws. Passed as arguments, many of its numbers would be boxed. */
+const key = new Int32Array(6);
+
+/** Sets the key for `keyedDraw`; as in `Draws.uniform`, which sets another. */
+export function setKey(a: number, b: number, c: number, cause: number, index: number): void {
+  key[0] = a;
+  key[1] = b;
+  key[2] = c;
+  key[3] = cause;
+  key[4] = upper(cause);
+  key[5] = index;
+}
+
+/** The draw under that key whose purpose and entity are in `prefix`. */
+export function keyedDraw(prefix: number): number {
+  let h = prefix;
+  for (let i = 0; i < 6; i++) h = mix(h, key[i]!);
+  return (h >>> 0) * 2 ** -32;
 }
 
 export class Draws {
@@ -73,15 +93,19 @@ export class Draws {
     cause: number,
     index: number,
   ): number {
-    let h = mix(mix(this.seed, purpose.hash), entity);
-    h = mix(mix(mix(h, a), b), c);
-    h = mix(mix(mix(h, cause | 0), upper(cause)), index);
-    const value = (h >>> 0) / 2 ** 32;
-    if (this.recorder) {
-      const key = [entity, a, b, c, cause, index];
-      this.recorder({ purpose: purpose.name, key, value });
-    }
+    setKey(a, b, c, cause, index);
+    const value = keyedDraw(this.prefix(purpose, entity));
+    this.recorder?.({ purpose: purpose.name, key: [entity, a, b, c, cause, index], value });
     return value;
+  }
+
+  /** For `keyedDraw`, which no recorder sees. */
+  prefix(purpose: Purpose, entity: number): number {
+    return mix(mix(this.seed, purpose.hash), entity);
+  }
+
+  get isRecorded(): boolean {
+    return this.recorder !== null;
   }
 
   /** A client's draw, by the name of its purpose. */

@@ -43,6 +43,8 @@ export class Effects implements Out<ProtocolTypes> {
   private replica: Replica | null = null;
   private reason: Reason = { cause: 0, depth: 0, index: 0 };
   private firstOrdinal = 0;
+  /** A bit for each slot, modulo 16, to which this step has sent something. */
+  private written = 0;
 
   constructor(host: HostPort, noted: boolean, calls: Calls | undefined) {
     this.host = host;
@@ -53,6 +55,7 @@ export class Effects implements Out<ProtocolTypes> {
   /** From now on records for this replica. `goesOn`: a step with this reason waited for the disk. */
   begin(replica: Replica, reason: Reason, goesOn: boolean): void {
     this.count = 0;
+    this.written = 0;
     this.replica = replica;
     this.reason = reason;
     this.firstOrdinal = goesOn ? AFTER_SYNC : 0;
@@ -61,7 +64,8 @@ export class Effects implements Out<ProtocolTypes> {
   send(to: ReplicaId, message: ProtocolTypes['Message']): void {
     const replica = this.stepping();
     const messageClass = replica.protocol.messageClass(message);
-    const ordinal = this.alike(replica.slotOf(to), messageClass);
+    const slot = replica.slotOf(to);
+    const ordinal = this.mark(slot) ? this.alike(slot, messageClass) : this.firstOrdinal;
     this.list[this.count++] = messageTo(to, replica, message, messageClass, this.reason, ordinal);
   }
 
@@ -78,6 +82,7 @@ export class Effects implements Out<ProtocolTypes> {
     const asker = replica.open.get(id);
     if (asker === undefined) return;
     replica.open.delete(id);
+    if (asker >= 0) this.mark(asker);
     this.list[this.count++] = answerTo(asker, replica, id, reply, this.reason);
   }
 
@@ -99,7 +104,16 @@ export class Effects implements Out<ProtocolTypes> {
 
   call(service: string, request: Request, attempt: number, era: number): void {
     if (!this.calls) throw new Error('services call each other with the whole engine only');
-    this.list[this.count++] = this.calls(this.stepping(), service, request, attempt, era);
+    const transit = this.calls(this.stepping(), service, request, attempt, era);
+    this.mark(transit.to);
+    this.list[this.count++] = transit;
+  }
+
+  /** Something goes to this slot. False: nothing did before in this step. */
+  private mark(slot: number): boolean {
+    const before = this.written;
+    this.written |= 1 << (slot & 15);
+    return this.written === before;
   }
 
   /** Messages of this step so far to the same replica with the same class. */

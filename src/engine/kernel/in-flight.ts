@@ -4,7 +4,7 @@ import type { Flight } from './ports.ts';
 import type { Transit } from './transit.ts';
 
 /** Deaths older than this are forgotten (the map shows them for a moment only). */
-const DEATHS_STAY: Micros = 10_000_000;
+const DEATHS_STAY: Micros = 2_000_000;
 const DEATHS_IN_A_ROW = 256;
 
 export class InFlight {

@@ -132,7 +132,7 @@ export class Kernel implements ClientOut {
     return { diskExtra: this.members.diskExtra(index), waiting: this.gate.waitingAt(index) };
   }
 
-  /** In flight now, and those that died within the last `recentDeaths` micros (10 s at most). */
+  /** In flight now, and those that died within the last `recentDeaths` micros (2 s at most). */
   flights(recentDeaths: Micros): readonly Flight[] {
     const { interception, gate } = this;
     const waiting = interception ? [...gate.waiting, ...interception.waiting] : gate.waiting;

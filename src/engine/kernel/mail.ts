@@ -5,7 +5,6 @@ import { EVENT } from './core.ts';
 import type { Core } from './core.ts';
 import { sample } from './delay.ts';
 import { mix, purpose } from './draws.ts';
-import { isClientLeg } from './letters.ts';
 import { InFlight } from './in-flight.ts';
 import type { Endpoint, Slot } from './ports.ts';
 import type { AccessSpec, Network } from './spec.ts';
@@ -69,7 +68,7 @@ export class Mail implements StreamPort {
     if (to < 0) transit.accessAfter = this.accessTime(to, transit);
     this.network.send(core.now, transit, core.draws);
     this.enqueue(transit, this.inFlight.add(transit));
-    for (const observer of core.audience.sent) observer.sent(transit);
+    core.sent(transit);
   }
 
   /** Whether the network makes two of a message that has just left. */
@@ -94,11 +93,12 @@ export class Mail implements StreamPort {
     return counts && !doom ? transit : null;
   }
 
-  deliver(transit: Transit): void {
+  /** `numbers`: as its protocol tells them. */
+  deliver(transit: Transit, numbers: readonly number[] | null = null): void {
     transit.fate = 'delivered';
     this.delivered++;
-    this.traceTransit(TRACED.delivered, transit);
-    for (const observer of this.core.audience.delivered) observer.delivered(transit);
+    this.core.ended(TRACED.delivered, transit, numbers);
+    this.core.delivered(transit);
   }
 
   die(transit: Transit, death: DeathRecord): void {
@@ -211,25 +211,9 @@ export class Mail implements StreamPort {
     transit.fate = 'died';
     transit.death = death;
     this.lost++;
-    this.traceTransit(TRACED.died, transit);
+    this.core.ended(TRACED.died, transit, null);
     this.core.trace.integer(death.fibre);
     this.core.trace.integer(death.where);
     this.inFlight.died(transit, this.core.now);
-  }
-
-  private traceTransit(kind: number, transit: Transit): void {
-    this.core.traced(kind, transit.id);
-    const { trace } = this.core;
-    trace.integer(transit.from);
-    trace.integer(transit.to);
-    trace.integer(transit.classIndex);
-    trace.text(transit.kind);
-    trace.whole(transit.serves);
-    trace.whole(transit.cause);
-    const { carries } = transit;
-    for (let i = 0; i < carries.length; i++) trace.whole(carries[i]!);
-    // A replica's state shows in its own fields; of clients the trace keeps every word.
-    if (isClientLeg(transit)) trace.deeply(transit.payload);
-    else trace.numbers(transit.payload);
   }
 }

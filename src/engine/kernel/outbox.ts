@@ -25,7 +25,7 @@ export class Outbox {
     const { core, mail } = this;
     if (transit.kind === 'reply') {
       const { id, reply } = transit.payload as ReplyMessage;
-      for (const observer of core.audience.responded) observer.responded(core.now, slot, id, reply);
+      core.responded(slot, id, reply);
       mail.post(transit);
       return;
     }

@@ -61,7 +61,7 @@ export interface Flight {
   readonly cause: number;
   readonly depth: number;
   readonly sentAt: Micros;
-  route: readonly Leg[];
+  readonly route: readonly Leg[];
   dueAt: Micros;
   /** `waiting`: it has arrived, at a held pair of hosts or at a paused host. */
   fate: 'flying' | 'waiting' | 'delivered' | 'died';

@@ -129,21 +129,21 @@ export class Replicas implements HostPort {
       // Meant for the protocol that answered before a switch of mode: what is there now cannot read it.
       return mail.die(transit, { at: core.now, why: 'switch', fibre: -1, where: -1 });
     }
-    mail.deliver(transit);
+    const message = transit.payload as ProtocolTypes['Message'];
+    mail.deliver(transit, isClientLeg(transit) ? null : replica.protocol.numbers?.(message));
     const now = this.clocks.shown(replica);
     const steady = this.clocks.steady(replica);
     const index = mix(mix(transit.index, from), transit.classIndex);
     const reason = { cause, depth: transit.depth + 1, index };
     if (transit.kind === 'request') {
       const request = transit.payload as Request;
-      for (const observer of core.audience.invoked) observer.invoked(core.now, to, request);
+      core.invoked(to, request);
       replica.open.set(request.id, from);
       this.step(replica, { kind: 'invoke', now, steady, request }, reason);
     } else if (transit.kind === 'reply') {
       const { id, reply } = transit.payload as ReplyMessage;
       this.step(replica, { kind: 'returned', now, steady, id, reply }, reason);
     } else {
-      const message = transit.payload as ProtocolTypes['Message'];
       const { id: sender } = this.all[from]!;
       this.step(replica, { kind: 'deliver', now, steady, from: sender, message }, reason);
     }
@@ -172,8 +172,9 @@ export class Replicas implements HostPort {
   private timeout(replica: Replica, timer: FiredTimer): void {
     const { core } = this;
     core.traced(TRACED.timeout, replica.slot);
-    core.trace.integer(timer.hash);
-    const cause = timerCause(replica.slot, timer.hash, timer.firings);
+    const hash = hashText(timer.name);
+    core.trace.integer(hash);
+    const cause = timerCause(replica.slot, hash, timer.firings);
     const now = this.clocks.shown(replica);
     const steady = this.clocks.steady(replica);
     const input = { kind: 'timeout', now, steady, timer: timer.name } as const;
@@ -363,7 +364,7 @@ export class Replicas implements HostPort {
     const { core, effects } = this;
     effects.begin(replica, reason, input.kind === 'synced');
     replica.step(input, effects);
-    for (const observer of core.audience.stepped) observer.stepped(core.now, replica.slot, input);
+    core.stepped(replica.slot, input);
     if (replica.unsynced) this.wantSync(replica);
     for (let i = 0; i < effects.count; i++) this.carryOut(replica, effects.list[i]!);
   }
@@ -371,7 +372,7 @@ export class Replicas implements HostPort {
   private carryOut(replica: Replica, effect: Transit | Note): void {
     const { core } = this;
     if (!(effect instanceof Transit)) {
-      for (const observer of core.audience.noted) observer.noted(core.now, replica.slot, effect);
+      core.noted(replica.slot, effect);
     } else if (effect.after > replica.onDisk) {
       replica.held.push(effect);
     } else {

@@ -12,7 +12,8 @@ import type { Replica } from './replica.ts';
 interface Timer {
   readonly replica: number;
   readonly name: string;
-  readonly hash: number;
+  /** Of its name, once somebody has asked: most that serve one operation are cancelled before. */
+  hash: number | null;
   readonly passing: boolean;
   /** Infinity = not set. */
   deadline: Micros;
@@ -24,7 +25,7 @@ interface Timer {
 }
 
 /** A timer that fires now. */
-export type FiredTimer = Readonly<Pick<Timer, 'replica' | 'name' | 'hash' | 'firings'>>;
+export type FiredTimer = Readonly<Pick<Timer, 'replica' | 'name' | 'firings'>>;
 export type QueueTimer = (at: Micros, timer: number) => void;
 
 export class Timers {
@@ -38,7 +39,8 @@ export class Timers {
 
   /** Hash of a timer's name. */
   hash(index: number): number {
-    return this.timers[index]!.hash;
+    const timer = this.timers[index]!;
+    return (timer.hash ??= hashText(timer.name));
   }
 
   /** Sets a timer, queueing an event if none would ring in time. */
@@ -116,7 +118,7 @@ export class Timers {
     this.timers[index] = {
       replica: replica.slot,
       name,
-      hash: hashText(name),
+      hash: null,
       passing: name.includes('/'),
       deadline: Infinity,
       queuedAt: Infinity,

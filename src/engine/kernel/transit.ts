@@ -31,9 +31,30 @@ export interface Resent {
   readonly weather: number;
 }
 
-const NOWHERE: readonly Leg[] = [];
-/** Order of the classes in weather keys and in the trace: only ever append. */
-const CLASSES: readonly MessageClass[] = ['request', 'copy', 'vote', 'answer', 'beat', 'repair'];
+/** Tells the route of a message when somebody asks for it. */
+export interface Course {
+  routeOf(transit: Transit): readonly Leg[];
+}
+
+const NOWHERE: Course = { routeOf: () => [] };
+
+/** Numbers of the classes in weather keys and in the trace: they never change. */
+function numberOf(messageClass: MessageClass): number {
+  switch (messageClass) {
+    case 'request':
+      return 0;
+    case 'copy':
+      return 1;
+    case 'vote':
+      return 2;
+    case 'answer':
+      return 3;
+    case 'beat':
+      return 4;
+    case 'repair':
+      return 5;
+  }
+}
 
 /** Death of a message at an instant on a leg, at the place it has reached. */
 export function deathOn(leg: Leg, at: Micros, why: 'cut' | 'loss'): DeathRecord {
@@ -67,7 +88,8 @@ export class Transit implements Flight {
   /** Time on the access leg before and after the fibres; 0 = no such leg. */
   accessBefore: Micros = 0;
   accessAfter: Micros = 0;
-  route: readonly Leg[] = NOWHERE;
+  /** Its route, or who can tell it. */
+  course: readonly Leg[] | Course = NOWHERE;
   /** Arrival, were nothing to stop it. */
   dueAt: Micros = 0;
   /** How it will end if nothing changes: null = it arrives. */
@@ -103,7 +125,7 @@ export class Transit implements Flight {
     this.from = from;
     this.to = to;
     this.messageClass = messageClass;
-    this.classIndex = CLASSES.indexOf(messageClass);
+    this.classIndex = numberOf(messageClass);
     this.kind = kind;
     this.serves = serves;
     this.carries = carries;
@@ -111,6 +133,11 @@ export class Transit implements Flight {
     this.index = index;
     this.payload = payload;
     this.after = after;
+  }
+
+  get route(): readonly Leg[] {
+    if ('routeOf' in this.course) this.course = this.course.routeOf(this);
+    return this.course;
   }
 
   get cause(): number {
@@ -156,7 +183,7 @@ export class Transit implements Flight {
     copy.toSite = this.toSite;
     copy.accessBefore = this.accessBefore;
     copy.accessAfter = this.accessAfter;
-    copy.route = this.route;
+    copy.course = this.course;
     copy.dueAt = this.dueAt;
     copy.doom = this.doom;
     copy.fate = this.fate;

@@ -5,8 +5,7 @@ import type { OperationId } from '../model.ts';
 import { MARK } from './measures.ts';
 import type { Availability, Measures } from './measures.ts';
 
-const FORMAL = ['total', 'sticky', 'majority'] as const;
-type Formal = (typeof FORMAL)[number];
+type Formal = 'total' | 'sticky' | 'majority';
 type Count = { answered: number; closed: number };
 /** No operation has this id. */
 const NOTHING: OperationId = 0;
@@ -58,11 +57,10 @@ export class AvailabilityMeter {
     // Who cannot reach his replica does not keep to it: no system could answer.
     const marks = (all & MARK.total) === 0 ? 0 : all;
     this.waiting[record.client] = NOTHING;
-    for (const definition of FORMAL) {
-      if ((marks & MARK[definition]) === 0) continue;
-      this.formal[definition].closed++;
-      if (yes) this.formal[definition].answered++;
-    }
+    const { total, sticky, majority } = this.formal;
+    if (marks & MARK.total) close(total, yes);
+    if (marks & MARK.sticky) close(sticky, yes);
+    if (marks & MARK.majority) close(majority, yes);
     return marks;
   }
 
@@ -100,7 +98,10 @@ export class AvailabilityMeter {
 
 function add(counts: Count[], place: number, yes: boolean): void {
   while (counts.length <= place) counts.push(none());
-  const count = counts[place]!;
+  close(counts[place]!, yes);
+}
+
+function close(count: Count, yes: boolean): void {
   count.closed++;
   if (yes) count.answered++;
 }

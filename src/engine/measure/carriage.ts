@@ -104,8 +104,8 @@ export class Carriage {
 
   sent(flight: Flight): void {
     if (flight.from < 0 || flight.to < 0) return;
-    for (const version of flight.carries) {
-      const { carriers } = this.writable(version);
+    for (let i = 0; i < flight.carries.length; i++) {
+      const { carriers } = this.writable(flight.carries[i]!);
       dropRepeat(carriers, flight.to);
       carriers.push(carrierOf(flight));
     }
@@ -114,7 +114,7 @@ export class Carriage {
   /** A carrier was stepped at its destination, which now holds `held` of the version's key. */
   arrived(flight: Flight, version: VersionId, at: Micros, held: VersionId): void {
     const { carriers } = this.writable(version);
-    const carrier = carriers.findLast((each) => each.flight === flight.id);
+    const carrier = latestOf(carriers, flight.id);
     if (!carrier) return;
     carrier.fate = held === version ? 'arrived' : 'beaten';
     carrier.at = at;
@@ -151,14 +151,14 @@ export class Carriage {
 
   /** What is known of this message, to be written. */
   private carrier(version: VersionId, { id }: Flight): Carrier | undefined {
-    return this.writable(version).carriers.findLast(({ flight }) => flight === id);
+    return latestOf(this.writable(version).carriers, id);
   }
 
   private writable(version: VersionId): Carried {
     const { pen } = this;
     const known = this.carriers.get(version);
     if (known && 'pen' in known && known.pen === pen) return known;
-    const own = { pen, carriers: this.of(version).map(copied) };
+    const own = { pen, carriers: known ? this.of(version).map(copied) : [] };
     this.carriers.set(version, own);
     return own;
   }
@@ -194,6 +194,13 @@ function carrierOf({
 /** Makes room for one more to this replica: the latest goes, the first ones stay. */
 function dropRepeat(carriers: Carrier[], to: Slot): void {
   let repeats = 0;
-  const place = carriers.findIndex((carrier) => carrier.to === to && ++repeats === REPEATS);
-  if (place >= 0) carriers.splice(place, 1);
+  for (let place = 0; place < carriers.length && repeats < REPEATS; place++) {
+    if (carriers[place]!.to === to && ++repeats === REPEATS) carriers.splice(place, 1);
+  }
+}
+
+function latestOf(carriers: readonly Carrier[], flight: number): Carrier | undefined {
+  for (let i = carriers.length - 1; i >= 0; i--)
+    if (carriers[i]!.flight === flight) return carriers[i];
+  return undefined;
 }

@@ -109,6 +109,11 @@ export class Convergence {
     this.conclude(now);
   }
 
+  /** Whether a step of a replica may change anything here. */
+  isAwake(now: Micros): boolean {
+    return this.owing ? this.owing.size > 0 : !this.healed && now > this.world.duration - QUIET;
+  }
+
   /** Before anything of the instant `now` happens: without a heal, T* may have come. */
   reach(now: Micros, replicas: readonly ReplicaView[]): void {
     const start = this.world.duration - QUIET;

@@ -22,13 +22,14 @@ export function divergence(world: World, { replicas }: Watched): Divergence {
   const behind = new Set<Slot>();
   const differing: Divergence['differing'][number][] = [];
   let count = 0;
-  const holdings: Holdings = [];
   for (const { name, slots, keys } of world.services) {
     const live = slots.map((slot) => replicas[slot]!).filter(({ state }) => state !== undefined);
+    let all: readonly Holder[] | undefined;
     for (const key of keys) {
       if (agreeOn(live, key)) continue;
-      const holders = live.filter(({ state, protocol }) => protocol.responsible(state!, key));
-      const old = behindOn(holders, key, holdings);
+      all ??= live.map(holderOf);
+      const holders = all.filter(({ view }) => view.protocol.responsible(view.state!, key));
+      const old = behindOn(holders, key);
       if (old.length === 0) continue;
       count++;
       for (const slot of old) behind.add(slot);
@@ -53,18 +54,29 @@ function agreeOn(live: readonly ReplicaView[], key: Key): boolean {
   return true;
 }
 
-/** By slot, what replicas hold: listed once for however many keys they differ on. */
-type Holdings = ReturnType<typeof versionsOn>[];
+/** A replica that is up, looked at once for however many keys it differs on. */
+interface Holder {
+  readonly slot: Slot;
+  readonly view: ReplicaView;
+  readonly versionOf: ReturnType<typeof versionsOn>;
+  /** Whether its stamps are of the protocol in force: those of two protocols cannot be compared. */
+  readonly inForce: boolean;
+}
 
-/** Whether its stamps are of the protocol in force: those of two protocols cannot be compared. */
-const stampsInForce = ({ outdated, protocol, state }: ReplicaView): boolean =>
-  !outdated && (protocol.agreesBy === 'versions' || protocol.hintsFor(state!).length === 0);
+function holderOf(view: ReplicaView): Holder {
+  const { slot, outdated, protocol, state } = view;
+  const inForce =
+    !outdated && (protocol.agreesBy === 'versions' || protocol.hintsFor(state!).length === 0);
+  return { slot, view, versionOf: versionsOn(view), inForce };
+}
 
-function behindOn(holders: readonly ReplicaView[], key: Key, holdings: Holdings): readonly Slot[] {
-  const held = holders.map((holder) => (holdings[holder.slot] ??= versionsOn(holder))(key));
-  const comparable = held.filter((_, at) => stampsInForce(holders[at]!));
+function behindOn(holders: readonly Holder[], key: Key): readonly Slot[] {
+  const held = holders.map(({ versionOf }) => versionOf(key));
+  const anyInForce = holders.some(({ inForce }) => inForce);
   let newest: HeldVersion | undefined;
-  for (const version of comparable.length > 0 ? comparable : held) {
+  for (let at = 0; at < held.length; at++) {
+    const version = held[at];
+    if (anyInForce && !holders[at]!.inForce) continue;
     if (version && (!newest || newer(version, newest))) newest = version;
   }
   if (newest?.merged) return lacking(holders, held);
@@ -73,7 +85,7 @@ function behindOn(holders: readonly ReplicaView[], key: Key, holdings: Holdings)
 
 /** Of copies that merge: whose lack a change that another has taken in. */
 function lacking(
-  holders: readonly ReplicaView[],
+  holders: readonly Holder[],
   held: readonly (HeldVersion | undefined)[],
 ): readonly Slot[] {
   const merged = held.map((version) => version?.merged ?? NO_HISTORY);

@@ -168,7 +168,8 @@ export class LostWrites {
   /** Messages that carried these versions have arrived or died, or hints of them are gone. */
   ended(versions: readonly VersionId[], history: History): void {
     if (this.suspects.size === 0) return;
-    for (const version of versions) {
+    for (let i = 0; i < versions.length; i++) {
+      const version = versions[i]!;
       const key = history.operation(version)?.op.key;
       if (key !== undefined && this.suspects.get(key)?.has(version)) this.restless.add(version);
     }
@@ -184,7 +185,9 @@ export class LostWrites {
     const { keys, slots } = this.world.services[view.service]!;
     let newborn = NONE;
     const known = this.held[slot]!;
-    for (const key of changed ?? keys) {
+    const looked = changed ?? keys;
+    for (let i = 0; i < looked.length; i++) {
+      const key = looked[i]!;
       const version = view.protocol.held(view.state, key).id;
       const before = known.get(key);
       // What a service wrote for somebody's wish is kept by its log. A replica that is not responsible for a

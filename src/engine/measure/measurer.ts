@@ -58,6 +58,8 @@ export class Measurer implements Observer {
   private availability = new AvailabilityMeter();
   /** Null where no service can miss a write. */
   private readonly missed: Missed | null;
+  /** The same once it is concerned with every operation and message. */
+  private concerned: Missed | null;
   /** Null where nothing merges. */
   private readonly knowledge: Knowledge | null;
   private convergence: Convergence;
@@ -76,6 +78,7 @@ export class Measurer implements Observer {
     this.world = world;
     this.slots = new Map(world.services.map(({ name, slots }) => [name, slots]));
     this.missed = missed;
+    this.concerned = missed?.isConcerned ? missed : null;
     this.knowledge = knowledge;
     this.sessions = this.inRounds(new SessionChecker((a, b) => this.orderOf(a, b)));
     this.convergence = new Convergence(world);
@@ -187,27 +190,27 @@ export class Measurer implements Observer {
 
   sent(flight: Flight): void {
     this.flow.sent(flight.serves);
-    this.missed?.sent(flight);
+    this.concerned?.sent(flight);
   }
 
   delivered(flight: Flight): void {
     this.convergence.delivered(flight);
-    this.missed?.delivered(flight);
+    this.concerned?.delivered(flight);
   }
 
   died(flight: Flight): void {
     this.convergence.died(flight);
-    this.missed?.died(flight, this.attached());
+    this.concerned?.died(flight, this.attached());
   }
 
   waiting(now: Micros, flight: Flight, why: 'held' | 'paused'): void {
-    this.missed?.waiting(now, flight, why);
+    this.concerned?.waiting(now, flight, why);
   }
 
   invoked(now: Micros, slot: Slot, request: Request): void {
     const reached = this.reachedFrom(slot);
     this.availability.received(request.id, canDecide(reached, request.op.key));
-    this.missed?.invoked(now, slot, request, this.attached(), reached);
+    this.concerned?.invoked(now, slot, request, this.attached(), reached);
   }
 
   /** Refused, but received by a live replica: that counts against the theorem's availabilities. */
@@ -216,17 +219,21 @@ export class Measurer implements Observer {
   }
 
   stepped(now: Micros, slot: Slot, input: Input<ProtocolTypes>): void {
-    const watched = this.attached();
-    this.convergence.reach(now, watched.replicas);
-    this.knowledge?.stepped(now, slot, watched.replicas[slot]!);
-    this.missed?.stepped(now, slot, input, watched);
+    this.knowledge?.stepped(now, slot, this.attached().replicas[slot]!);
+    this.concerned?.stepped(now, slot, input, this.attached());
+    if (this.convergence.isAwake(now)) this.converge(now, slot, input.kind === 'started');
+  }
+
+  private converge(now: Micros, slot: Slot, anew: boolean): void {
+    const { replicas } = this.attached();
+    this.convergence.reach(now, replicas);
     const before = this.convergence.convergedAt;
-    this.convergence.stepped(now, watched.replicas[slot]!, input.kind === 'started');
+    this.convergence.stepped(now, replicas[slot]!, anew);
     this.turnEpoch(before);
   }
 
   responded(now: Micros, slot: Slot, id: OperationId): void {
-    this.missed?.responded(now, slot, id);
+    this.concerned?.responded(now, slot, id);
   }
 
   noted(now: Micros, slot: Slot, note: Noted): void {
@@ -288,6 +295,7 @@ export class Measurer implements Observer {
     this.epoch = { since: now, switched: true, verdict: 'ok', violations: 0 };
     if (protocol === null) return;
     this.sinceSwitch.set(this.world.services[service]!.name, new LinearizabilityChecker(true));
+    this.concerned = this.missed;
     this.missed?.switched(now, service, protocol.agreesBy, this.attached());
     this.convergence.switched(now, this.attached().replicas);
   }
@@ -298,12 +306,12 @@ export class Measurer implements Observer {
       // The replica the client uses now: somebody may have moved it.
       const own = replicas[this.slots.get(record.service)?.[record.replica] ?? -1];
       this.availability.invoked(record.id, own !== undefined && own.up && !own.paused);
-      this.missed?.began(record);
+      this.concerned?.began(record);
       this.marks.began();
     } else {
       this.mark(record, this.availability.finished(record));
       this.flow.finished(record);
-      this.missed?.finished(record);
+      this.concerned?.finished(record);
     }
     if (!this.world.merges?.(event.service, event.key)) this.judge(event, record);
   }
@@ -313,7 +321,7 @@ export class Measurer implements Observer {
     if (event.type !== 'invoke') this.measureStaleness(event, record);
     this.sessions.push(event, record);
     const inAll = this.checker.push(event);
-    const later = this.sinceSwitch.get(event.service);
+    const later = this.sinceSwitch.size > 0 ? this.sinceSwitch.get(event.service) : undefined;
     const sinceSwitch = later ? later.push(event) : inAll;
     // An order that explains the whole run explains the end of it.
     const underRule = this.checker.verdict() === 'ok' ? null : sinceSwitch;

@@ -60,6 +60,11 @@ export class Missed {
     return copy;
   }
 
+  /** Whether any service can miss a write so far; until then operations and messages are none of its business. */
+  get isConcerned(): boolean {
+    return this.world.services.some((_, service) => this.mayMiss(service));
+  }
+
   get lost(): Growing<LostWrite> {
     return this.lostWrites.list;
   }
@@ -137,9 +142,8 @@ export class Missed {
       const changed = input.kind === 'started' || !state ? null : protocol.changed?.(state);
       // Most steps change no key.
       if (changed?.length !== 0) {
-        for (const version of this.lostWrites.stepped(slot, watched, changed ?? null)) {
-          this.causes.appeared(version, now);
-        }
+        const newborn = this.lostWrites.stepped(slot, watched, changed ?? null);
+        for (let i = 0; i < newborn.length; i++) this.causes.appeared(newborn[i]!, now);
       }
     }
     this.arriving = null;
@@ -151,15 +155,16 @@ export class Missed {
   }
 
   noted(now: Micros, slot: Slot, note: Noted, watched: Watched): void {
-    const { kind, version } = note;
+    const { kind } = note;
     if (kind === 'leased-read') this.causes.leases.trusted(slot, note.id as OperationId, watched);
     // Hints tell of their end only after the step that dropped them.
     if (kind === 'hint-handed-off') this.ended(now, note.versions as readonly VersionId[], watched);
-    if (typeof version !== 'number') return;
+    if (kind !== 'no-hint' && kind !== 'hint-stored') return;
+    const version = note.version as VersionId;
     if (kind === 'no-hint') {
       const { service } = this.world.slots[slot]!;
       this.causes.notHinted(version, this.world.services[service]!.slots[note.owner as number]!);
-    } else if (kind === 'hint-stored' && this.lostWrites.hinted(slot, version, watched)) {
+    } else if (this.lostWrites.hinted(slot, version, watched)) {
       this.causes.appeared(version, now);
     }
   }
@@ -210,7 +215,8 @@ export class Missed {
     const { state, protocol } = replicas[slot]!;
     this.lostWrites.ended(flight.carries, history);
     if (!state) return;
-    for (const version of flight.carries) {
+    for (let i = 0; i < flight.carries.length; i++) {
+      const version = flight.carries[i]!;
       const key = history.operation(version)?.op.key;
       if (key === undefined) continue;
       // A stand-in keeps a hint, whatever else it has of the key.

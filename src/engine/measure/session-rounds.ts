@@ -5,16 +5,17 @@
  */
 import type { SessionChecker } from '../checker/sessions.ts';
 import type { HistoryEvent, OperationRecord } from '../history/history.ts';
+import { completionEvent } from '../history/recorder.ts';
 import type { Stamps } from './stamps.ts';
 
-/** Events of a round at most: a few milliseconds of work. */
+/** Answers and beginnings of changes in a round at most: a few milliseconds of work. */
 const ROUND = 4096;
 
 export class SessionRounds {
   private readonly checker: SessionChecker;
   private readonly stamps: Stamps | undefined;
   private readonly broken: (record: OperationRecord) => void;
-  private readonly events: HistoryEvent[] = [];
+  /** Not their events: what waits for so long the garbage collector has to carry about. */
   private readonly records: OperationRecord[] = [];
 
   /** `stamps`: by which the checker orders versions. `broken`: told of each operation that broke a guarantee. */
@@ -30,21 +31,21 @@ export class SessionRounds {
     if (stamps) stamps.beforeChange = () => this.finish();
   }
 
-  push(event: HistoryEvent, record: OperationRecord): void {
-    const { type, version, seen } = event;
+  push({ type, f, version, seen }: HistoryEvent, record: OperationRecord): void {
+    if (type === 'invoke' ? f === 'read' : type !== 'ok') return;
     if (type === 'ok' && version !== undefined) this.stamps?.relyOn(version);
     if (type === 'ok' && seen !== undefined) this.stamps?.relyOn(seen);
-    this.events.push(event);
     if (this.records.push(record) === ROUND) this.finish();
   }
 
   /** Checks all that waits. */
   finish(): SessionChecker {
-    const { checker, events, records } = this;
-    records.forEach((record, i) => {
-      if (checker.push(events[i]!, record).length > 0) this.broken(record);
-    });
-    events.length = records.length = 0;
+    const { checker, records } = this;
+    for (const record of records) {
+      if (record.outcome === null) checker.setOut(record);
+      else if (checker.push(completionEvent(record), record).length > 0) this.broken(record);
+    }
+    records.length = 0;
     return checker;
   }
 }

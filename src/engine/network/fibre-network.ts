@@ -24,6 +24,7 @@ import type { Micros } from '../model.ts';
 import { Conditions } from './conditions.ts';
 import { Latencies } from './latency.ts';
 import type { PathSpec } from './latency.ts';
+import { PlainWay } from './plain-way.ts';
 import { routingTable } from './routing.ts';
 import type { FibreSpec, RoutingTable } from './routing.ts';
 
@@ -60,7 +61,11 @@ export class FibreNetwork implements Network {
   private table: RoutingTable;
   /** Those looked up in `table` so far, in its order; clones share both until the tables change. */
   private ways: (Way | undefined)[];
+  /** The same since a fibre last changed; null: something may happen on that one. */
+  private plainWays: (PlainWay | null | undefined)[];
   private readonly conditions: Conditions;
+  /** Whether any fibre makes two of a message. */
+  private readonly doubles: boolean;
 
   constructor(spec: NetworkSpec, original?: FibreNetwork) {
     this.spec = spec;
@@ -69,6 +74,8 @@ export class FibreNetwork implements Network {
       original?.latencies ?? new Latencies(spec.sites, spec.fibres, spec.paths ?? []);
     this.table = original?.table ?? this.intact;
     this.ways = original?.ways ?? new Array<Way>(this.table.length);
+    this.plainWays = original?.plainWays ?? new Array<PlainWay>(this.table.length);
+    this.doubles = spec.fibres.some(({ duplication }) => duplication);
     this.position = original?.position.slice() ?? new Int16Array(spec.fibres.length).fill(WHOLE);
     this.changedAt = original?.changedAt.slice() ?? new Float64Array(spec.fibres.length);
     this.known = original?.known.slice() ?? new Uint8Array(spec.fibres.length);
@@ -88,6 +95,31 @@ export class FibreNetwork implements Network {
   }
 
   send(now: Micros, transit: Transit, draws: Draws): void {
+    const { fromSite, toSite, resent } = transit;
+    const place = toSite * this.spec.sites + fromSite;
+    let way = this.plainWays[place];
+    if (way === undefined) way = this.plainWays[place] = this.plainWay(fromSite, toSite, draws);
+    if (way === null || resent !== null) return this.plan(now, transit, draws);
+    transit.course = way;
+    transit.dueAt = now + (way.duration(transit) || LOCAL);
+  }
+
+  private plainWay(from: number, to: number, draws: Draws): PlainWay | null {
+    const hops = this.wayOf(from, to).map(({ fibre, forward }) => {
+      const isPlain = this.position[fibre] === WHOLE && this.conditions.isPlain(fibre);
+      const isOpen = isPlain && this.spec.fibres[fibre]!.capacity === undefined;
+      return isOpen ? this.latencies.hop(fibre, forward, draws) : null;
+    });
+    return hops.every((hop) => hop !== null) && !draws.isRecorded ? new PlainWay(hops) : null;
+  }
+
+  /** A fibre or the tables have changed. */
+  private forgetPlainWays(): void {
+    this.plainWays = new Array<PlainWay>(this.table.length);
+  }
+
+  /** Leg by leg, with all that a message may meet. */
+  private plan(now: Micros, transit: Transit, draws: Draws): void {
     const at = now + transit.accessBefore;
     const access = at > now ? [{ fibre: -1, forward: true, enter: now, exit: at }] : NOWHERE;
     this.lead(transit, access, transit.fromSite, at, draws);
@@ -95,7 +127,9 @@ export class FibreNetwork implements Network {
     this.foresee(transit, now, draws);
   }
 
-  duplicates({ route, from, to, classIndex, cause, index }: Transit, draws: Draws): boolean {
+  duplicates(transit: Transit, draws: Draws): boolean {
+    if (!this.doubles) return false;
+    const { route, from, to, classIndex, cause, index } = transit;
     const fibre = route.length > 0 ? route[0]!.fibre : -1;
     const share = fibre < 0 ? 0 : (this.spec.fibres[fibre]!.duplication ?? 0);
     if (share === 0) return false;
@@ -106,6 +140,7 @@ export class FibreNetwork implements Network {
     if (this.position[fibre] !== WHOLE) return false;
     this.position[fibre] = where;
     this.changedAt[fibre] = now;
+    this.forgetPlainWays();
     // Cuts are rare and flights few: looking at all of them is cheaper than an index kept per message.
     for (const transit of flying) {
       if (transit?.fate !== 'flying') continue;
@@ -121,6 +156,7 @@ export class FibreNetwork implements Network {
     if (this.position[fibre] === WHOLE) return false;
     this.position[fibre] = WHOLE;
     this.changedAt[fibre] = now;
+    this.forgetPlainWays();
     for (const transit of flying) {
       if (transit?.fate === 'flying' && transit.doom?.fibre === fibre) {
         this.foresee(transit, now, draws);
@@ -167,6 +203,7 @@ export class FibreNetwork implements Network {
       (fibre) => this.known[fibre] === 1,
     );
     this.ways = new Array<Way>(this.table.length);
+    this.forgetPlainWays();
     for (const transit of flying) {
       if (transit?.fate === 'flying') this.replan(transit, now, draws);
     }
@@ -195,7 +232,6 @@ export class FibreNetwork implements Network {
   ): void {
     const way = this.wayOf(from, transit.toSite);
     const { accessAfter } = transit;
-    // Of the right length at once: nothing but the message itself is made as often.
     const route = new Array<Leg>(before.length + way.length + (accessAfter > 0 ? 1 : 0));
     let legs = 0;
     let time = at;
@@ -209,7 +245,7 @@ export class FibreNetwork implements Network {
       route[legs] = { fibre: -1, forward: false, enter: time, exit: time + accessAfter };
       time += accessAfter;
     }
-    transit.route = route;
+    transit.course = route;
     transit.dueAt = time;
   }
 
@@ -233,12 +269,13 @@ export class FibreNetwork implements Network {
 
   /** Messages that have yet to enter a fibre which has changed keep their way, at other times. */
   private retime(now: Micros, fibre: number, flying: Flying, draws: Draws): void {
+    this.forgetPlainWays();
     for (const transit of flying) {
       if (transit?.fate !== 'flying') continue;
       const first = transit.route.findIndex((leg) => leg.fibre === fibre && leg.enter >= now);
       if (first < 0) continue;
       let time = transit.route[first]!.enter;
-      transit.route = transit.route.map((leg, i) => {
+      transit.course = transit.route.map((leg, i) => {
         if (i < first) return leg;
         const enter = time;
         const access = leg.exit - leg.enter;

@@ -8,6 +8,7 @@ import { purpose } from '../kernel/draws.ts';
 import type { Draws } from '../kernel/draws.ts';
 import type { Transit } from '../kernel/transit.ts';
 import type { MessageClass, Micros } from '../model.ts';
+import type { Hop } from './plain-way.ts';
 import { distances } from './routing.ts';
 import type { FibreSpec } from './routing.ts';
 
@@ -66,6 +67,14 @@ export class Latencies {
         return [place, { ...path, distance, entity: -1 - place }];
       }),
     );
+  }
+
+  /** A fibre that all messages cross by the same delay, whoever sends what; else null. */
+  hop(fibre: number, forward: boolean, draws: Draws): Hop | null {
+    const { latency, reverse, classes, remote = 0 } = this.fibres[fibre]!;
+    if (classes || this.paths.size > 0) return null;
+    const delay = forward ? latency : (reverse ?? latency);
+    return { fibre, forward, delay, remote, prefix: draws.prefix(LATENCY, fibre) };
   }
 
   /** One crossing, at least a microsecond. Its weather is keyed by what caused it. */

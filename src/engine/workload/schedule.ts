@@ -73,11 +73,22 @@ function rushed(
 /** Position of the key that a draw in [0, 1) stands for. Whole numbers only: exact everywhere. */
 function pick({ keys, weights }: OpenLoop, draw: number): number {
   if (weights === undefined) return between(0, keys.length - 1, draw);
-  const total = weights.reduce((sum, weight) => sum + weight, 0);
-  let left = Math.floor(draw * total);
-  // As `left` is below the sum of all weights, the walk ends at one of them.
-  return weights.findIndex((weight) => (left -= weight) < 0);
+  let sums = summed.get(weights);
+  let total = 0;
+  if (!sums) summed.set(weights, (sums = weights.map((weight) => (total += weight))));
+  const drawn = Math.floor(draw * sums[sums.length - 1]!);
+  // The first sum beyond what was drawn; the last one always is.
+  let low = 0;
+  for (let high = sums.length - 1; low < high;) {
+    const middle = (low + high) >> 1;
+    if (sums[middle]! > drawn) high = middle;
+    else low = middle + 1;
+  }
+  return low;
 }
+
+/** By list of weights, their running sums. */
+const summed = new WeakMap<readonly number[], readonly number[]>();
 
 /** By list of keys, those asked for so far. The history keeps every operation, and most are equal to an earlier one. */
 const plain = new WeakMap<readonly Key[], Map<number, Operation>>();

@@ -13,6 +13,7 @@ import { placementOf, regionOf, sentTo } from './placement.ts';
 import { compared, repair } from './read-repair.ts';
 import { armSpeculation, readIsAnswered } from './speculation.ts';
 import { isOwner, newestOf, readable } from './store.ts';
+import { timerOf } from './timer-name.ts';
 import type { Coordination, DynamoMessage, Step } from './types.ts';
 
 const NOBODY: readonly ReplicaId[] = [];
@@ -45,7 +46,7 @@ export function startRead(step: Step, request: Request): void {
     }
   }
   if (asked.some((replica) => replica !== state.self)) {
-    out.setTimer(`operation/${request.id}`, config.readTimeout, config.readTimeout);
+    out.setTimer(timerOf(request.id), config.readTimeout, config.readTimeout);
   }
   const self = asked.includes(state.self)
     ? [{ from: state.self, version: readable(state, config, key), age: ageHere(step) }]
@@ -126,7 +127,7 @@ function keepReading({ state, out }: Step, reading: Reading, complete: boolean):
   const { id } = reading.request;
   if (complete) {
     state.coordinations.delete(id);
-    out.cancelTimer(`operation/${id}`);
+    out.cancelTimer(timerOf(id));
   } else {
     state.coordinations.set(id, reading);
   }
@@ -156,7 +157,7 @@ export function onReadRepairAck(step: Step, from: ReplicaId, operation: Operatio
     return;
   }
   state.coordinations.delete(operation);
-  out.cancelTimer(`operation/${operation}`);
+  out.cancelTimer(timerOf(operation));
   conclude(step, repairing);
 }
 

@@ -10,7 +10,8 @@ import { hintFor } from './hinted-handoff.ts';
 import { merges } from './joining.ts';
 import { shortage } from './levels.ts';
 import { placementOf, regionOf, sentTo } from './placement.ts';
-import { apply, remember, storeHint } from './store.ts';
+import { apply, storeHint } from './store.ts';
+import { timerOf } from './timer-name.ts';
 import type { Coordination, Placement, Step, Target, Version, Write } from './types.ts';
 
 type Writing = Extract<Coordination, { kind: 'writing' }>;
@@ -39,7 +40,7 @@ export function startWrite(step: Step, version: Version, readFrom: readonly Repl
     });
     return;
   }
-  remember(state, version);
+  state.remembered.add(version);
   out.note({ kind: 'coordinated', operation, key, phase: 'write', asked });
   owe(step, version);
   // Whoever tells ages must know after a crash what others have of it.
@@ -51,7 +52,7 @@ export function startWrite(step: Step, version: Version, readFrom: readonly Repl
     if (replica !== state.self) out.send(replica, { kind: 'copy', owner, version });
   }
   if (asked.some((replica) => replica !== state.self)) {
-    out.setTimer(`operation/${operation}`, config.writeTimeout, config.writeTimeout);
+    out.setTimer(timerOf(operation), config.writeTimeout, config.writeTimeout);
   }
   const own = targets.find(({ replica }) => replica === state.self);
   // Whoever makes a change keeps it, be the key its own or not: its next one is made of it.
@@ -105,7 +106,7 @@ function onAcks(step: Step, write: Write, acked: readonly ReplicaId[], wasAnswer
   }
   if (acked.length >= targets.length && targets.every(({ replica }) => acked.includes(replica))) {
     state.coordinations.delete(value.id);
-    out.cancelTimer(`operation/${value.id}`);
+    out.cancelTimer(timerOf(value.id));
     return;
   }
   state.coordinations.set(value.id, { kind: 'writing', write, acked, answered });

@@ -7,7 +7,6 @@ import type { OperationId, Request } from '../../model.ts';
 import { startRead } from './coordinate-read.ts';
 import { onWriteTimeout, startWrite } from './coordinate-write.ts';
 import { newVersion } from './new-version.ts';
-import { rememberedVersion } from './store.ts';
 import type { Coordination, Step } from './types.ts';
 
 export function onInvoke(step: Step, request: Request): void {
@@ -24,7 +23,7 @@ function isServed(step: Step, { id, client }: Request): boolean {
   const coordination = state.coordinations.get(id);
   // Still at work; its answer serves this one, too.
   if (coordination !== undefined && !isAnswered(coordination)) return true;
-  const made = rememberedVersion(state, id);
+  const made = state.remembered.of(id);
   const declined = state.declined.get(client);
   if (made !== undefined) startWrite(step, made, []);
   else if (declined?.id === id) out.respond(id, declined.reply);

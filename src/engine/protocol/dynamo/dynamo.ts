@@ -16,13 +16,23 @@ import { cloneHints, noHints } from './hints.ts';
 import { answering, onPassOn, passesOn } from './pass-on.ts';
 import { ownRegionFirst, ringUnder } from './placement.ts';
 import { onReadRepair } from './read-repair.ts';
+import { Remembered } from './remembered.ts';
 import { walkOf } from './ring.ts';
 import { NOT_HEARD, measure } from './round-trips.ts';
 import { noReadTimes, onSpeculationTimer } from './speculation.ts';
 import { initialVersion, isOwner, readable, replay } from './store.ts';
 import { armTending, onTendTimer } from './tending.ts';
 import type { DynamoMessage, DynamoState, DynamoTypes, Step } from './types.ts';
-import { bytes, carries, messageClass, once, refusal, serves, serviceMicros } from './wire.ts';
+import {
+  bytes,
+  carries,
+  messageClass,
+  numbers,
+  once,
+  refusal,
+  serves,
+  serviceMicros,
+} from './wire.ts';
 
 const NOTHING: readonly Key[] = [];
 const ABSENT: Value = { id: INITIAL, data: null };
@@ -42,7 +52,7 @@ export const dynamo: Protocol<DynamoTypes> = {
       debts: [],
       confirmed: new Map(),
       upTo: config.members.map(() => NEVER),
-      remembered: new Map(),
+      remembered: new Remembered(),
       declined: new Map(),
       coordinations: new Map(),
       passedOnBy: new Map(),
@@ -119,7 +129,7 @@ export const dynamo: Protocol<DynamoTypes> = {
       contexts: new Map(state.contexts),
       confirmed: new Map(state.confirmed),
       hints: cloneHints(state.hints),
-      remembered: new Map([...state.remembered].map(([client, known]) => [client, known.slice()])),
+      remembered: state.remembered.clone(),
       declined: new Map(state.declined),
       coordinations: new Map(state.coordinations),
       passedOnBy: new Map(state.passedOnBy),
@@ -138,6 +148,7 @@ export const dynamo: Protocol<DynamoTypes> = {
   once,
   carries,
   serves,
+  numbers,
 
   responsible: (state, key) => isOwner(state, key, state.self),
   // The ring is the same from the start to the end.

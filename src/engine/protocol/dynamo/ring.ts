@@ -52,6 +52,8 @@ export function ringOf(
 export interface Walk {
   readonly owners: readonly ReplicaId[];
   readonly standIns: readonly ReplicaId[];
+  /** By replica. */
+  readonly isOwner: readonly boolean[];
 }
 
 /** All replicas in the order in which the ring meets them from the key on. */
@@ -62,11 +64,14 @@ export function preferenceOrder(ring: Ring, key: Key): readonly ReplicaId[] {
 }
 
 export function walkOf(ring: Ring, key: Key): Walk {
-  const known = ring.walks.get(key);
-  if (known !== undefined) return known;
+  return ring.walks.get(key) ?? firstWalk(ring, key);
+}
+
+function firstWalk(ring: Ring, key: Key): Walk {
   const order = preferenceOrder(ring, key);
   const owners = ownersOf(ring, order);
-  const walk = { owners, standIns: order.filter((replica) => !owners.includes(replica)) };
+  const isOwner = Array.from({ length: Math.max(...order) + 1 }, (_, id) => owners.includes(id));
+  const walk = { owners, standIns: order.filter((replica) => !isOwner[replica]), isOwner };
   ring.walks.set(key, walk);
   return walk;
 }

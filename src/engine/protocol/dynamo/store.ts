@@ -1,25 +1,19 @@
 /**
- * What a replica holds: its own versions under last-writer-wins, hints for others, and the writes it
- * remembers so that a retry gets the same answer. Every change that must survive is journalled.
+ * What a replica holds: its own versions under last-writer-wins, and hints for others.
+ * Every change that must survive is journalled.
  */
 import { FIRST_STAMP, compareVersions } from '../../causality/stamp.ts';
 import { NO_HISTORY, dominates, join } from '../../causality/version-vector.ts';
-import { INITIAL, appended, clientOf } from '../../model.ts';
-import type { Content, Key, OperationId, ReplicaId } from '../../model.ts';
+import { INITIAL, appended } from '../../model.ts';
+import type { Content, Key, ReplicaId } from '../../model.ts';
 import { applied } from './applied.ts';
 import { dropHints, hintLike, putHint } from './hints.ts';
 import { NOTHING_MERGED, hasMore, joined, merges } from './joining.ts';
 import { walkOf } from './ring.ts';
 import type { DynamoConfig, DynamoRecord, DynamoState, Hint, Step, Version } from './types.ts';
 
-/**
- * Writes remembered per client. A client retries only its latest operations.
- * Simplified: a real store remembers none and would stamp a retry anew.
- */
-const REMEMBERED_PER_CLIENT = 16;
-
 export function isOwner(state: DynamoState, key: Key, replica: ReplicaId): boolean {
-  return walkOf(state.ring, key).owners.includes(replica);
+  return walkOf(state.ring, key).isOwner[replica] === true;
 }
 
 const NOTHING: Content = { data: null };
@@ -174,30 +168,6 @@ function keep(state: DynamoState, version: Version): boolean {
   if (all !== context) state.contexts.set(key, all);
   // An own event's counter is the time of its stamp: never reuse one after a crash.
   state.lastStamp = Math.max(state.lastStamp, vector[state.self] ?? 0);
-  remember(state, version);
+  state.remembered.add(version);
   return all === context;
-}
-
-/**
- * Whoever has made or held a version knows it by its id when the client asks again. A client asks again
- * for its latest alone: however late older ones come by, they never take its place.
- */
-export function remember(state: DynamoState, version: Version): void {
-  const { id } = version.value;
-  const client = clientOf(id);
-  let known = state.remembered.get(client);
-  if (!known) state.remembered.set(client, (known = []));
-  // In the order of their ids, and nearly always it is the latest.
-  let place = known.length;
-  while (place > 0 && known[place - 1]!.value.id > id) place -= 1;
-  if (place > 0 && known[place - 1]!.value.id === id) return;
-  if (place === known.length) known.push(version);
-  else known.splice(place, 0, version);
-  if (known.length > REMEMBERED_PER_CLIENT) known.shift();
-}
-
-/** The version that an earlier attempt of this operation made, if it passed here. */
-export function rememberedVersion(state: DynamoState, id: OperationId): Version | undefined {
-  const latest = state.remembered.get(clientOf(id))?.findLast(({ value }) => value.id <= id);
-  return latest?.value.id === id ? latest : undefined;
 }

@@ -18,6 +18,7 @@ import type {
 } from '../../model.ts';
 import type { Level, Requirement } from './levels.ts';
 import type { DynamoNote } from './notes.ts';
+import type { Remembered } from './remembered.ts';
 import type { Ring } from './ring.ts';
 
 /** "50p" to "99.9p", as Cassandra writes them. */
@@ -321,7 +322,7 @@ export interface DynamoState {
   /** By replica, up to when it vouches that all it wrote is here, by the steady clock. */
   readonly upTo: Micros[];
   /** The latest writes of each client that passed here; a retry is answered without a new stamp. */
-  readonly remembered: Map<ClientId, Version[]>;
+  readonly remembered: Remembered;
   /** The latest change of each client that was declined here: a retry gets the same answer. */
   readonly declined: Map<ClientId, Declined>;
   readonly coordinations: Map<OperationId, Coordination>;

@@ -90,6 +90,17 @@ export function serves(message: DynamoMessage): OperationId {
   }
 }
 
+/** Nine messages in ten are these. */
+export function numbers(message: DynamoMessage): readonly number[] | null {
+  if (message.kind === 'heartbeat') {
+    const { sentAt, echo, held, upTo } = message;
+    return echo === null || upTo !== undefined ? null : [sentAt, echo, held];
+  }
+  if (message.kind === 'copy') return [message.owner];
+  if (message.kind === 'copy-ack' || message.kind === 'read-request') return [message.operation];
+  return message.kind === 'read-reply' && message.age === undefined ? [message.operation] : null;
+}
+
 function versionsIn(message: DynamoMessage): readonly Version[] {
   switch (message.kind) {
     case 'read-reply':

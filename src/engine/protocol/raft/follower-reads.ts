@@ -3,6 +3,7 @@
  * ReadIndex for it, and the follower waits until it has applied the index, step (4).
  */
 import type { OperationId } from '../../model.ts';
+import { ownReply } from './roles.ts';
 import type { Context, RaftState } from './state.ts';
 
 /** The leader has made sure that `index` is all there was to see. */
@@ -19,6 +20,6 @@ export function answerOwnReads(state: RaftState, { config, machine, out }: Conte
     state.forwarded.delete(id);
     out.note({ kind: 'follower-read', id, index: readIndex });
     const reply = machine.read(state.machine, request.op);
-    out.respond(id, { ...reply, answeredBy: [state.self] });
+    out.respond(id, ownReply(state, reply));
   }
 }

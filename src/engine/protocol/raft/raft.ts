@@ -21,7 +21,16 @@ import { resetElectionTimer, resumeElectionTimer } from './roles.ts';
 import type { RaftConfig } from './settings.ts';
 import { FOLLOWER, cloneState } from './state.ts';
 import type { Context, Extension, RaftState, RaftTypes } from './state.ts';
-import { bytes, carries, messageClass, once, refusal, serves, serviceMicros } from './wire.ts';
+import {
+  bytes,
+  carries,
+  messageClass,
+  numbers,
+  once,
+  refusal,
+  serves,
+  serviceMicros,
+} from './wire.ts';
 
 function onDeliver(
   state: RaftState,
@@ -189,6 +198,7 @@ export function createRaft<S extends object>(
     once,
     carries,
     serves,
+    numbers,
     facts,
     responsible: () => true,
     deciders: ({ configuration }) => ({

@@ -7,7 +7,7 @@
 import type { ReplicaId, Request } from '../../model.ts';
 import { termAt } from './log.ts';
 import { confirmRounds, startRound } from './replicate.ts';
-import { answer } from './roles.ts';
+import { answer, ownReply } from './roles.ts';
 import type { Context, Leadership, PendingRead, RaftState } from './state.ts';
 
 function answerRead(
@@ -22,7 +22,7 @@ function answerRead(
     return;
   }
   const reply = context.machine.read(state.machine, op);
-  answer(state, context, origin, id, { ...reply, answeredBy: [state.self] });
+  answer(state, context, origin, id, ownReply(state, reply));
 }
 
 /** A read reaches the leader. */
@@ -48,26 +48,34 @@ export function advanceReads(state: RaftState, lead: Leadership, context: Contex
   const knowsCommitted =
     termAt(state.log, state.commitIndex) === state.term ||
     context.config.bug === 'read-index-before-noop';
-  const first = lead.reads.find(({ readIndex }) => readIndex < 0);
-  if (knowsCommitted && first) {
-    const { config, now, out } = context;
-    const leased = config.lease > 0 && now < lead.confirmed + config.lease;
-    if (!leased) startRound(state, lead, context, first.request.id);
-    const round = leased ? lead.confirmed : lead.round;
-    const kind = leased ? 'leased-read' : 'read-index';
-    lead.reads = lead.reads.map((read) => {
-      if (read.readIndex >= 0) return read;
-      out.note({ kind, id: read.request.id, index: state.commitIndex });
-      return { request: read.request, origin: read.origin, readIndex: state.commitIndex, round };
-    });
-    confirmRounds(state, lead, context);
+  // Those without an index are the latest.
+  if (knowsCommitted && lead.reads[lead.reads.length - 1]!.readIndex < 0)
+    giveIndex(state, lead, context);
+  const { reads } = lead;
+  let waiting = 0;
+  for (let at = 0; at < reads.length; at++) {
+    const read = reads[at]!;
+    if (isProved(state, lead, read)) answerRead(state, context, read.origin, read.request);
+    else if (waiting++ < at) reads[waiting - 1] = read;
   }
-  const isProved = ({ readIndex, round }: PendingRead): boolean =>
-    readIndex >= 0 && round <= lead.confirmed && readIndex <= state.lastApplied;
-  if (!lead.reads.some(isProved)) return;
-  lead.reads = lead.reads.filter((read) => {
-    if (!isProved(read)) return true;
-    answerRead(state, context, read.origin, read.request);
-    return false;
-  });
+  if (waiting < reads.length) reads.length = waiting;
+}
+
+const isProved = (state: RaftState, lead: Leadership, { readIndex, round }: PendingRead): boolean =>
+  readIndex >= 0 && round <= lead.confirmed && readIndex <= state.lastApplied;
+
+function giveIndex(state: RaftState, lead: Leadership, context: Context): void {
+  const { config, now, out } = context;
+  const { reads } = lead;
+  const first = reads.findLastIndex(({ readIndex }) => readIndex >= 0) + 1;
+  const leased = config.lease > 0 && now < lead.confirmed + config.lease;
+  if (!leased) startRound(state, lead, context, reads[first]!.request.id);
+  const round = leased ? lead.confirmed : lead.round;
+  const kind = leased ? 'leased-read' : 'read-index';
+  for (let at = first; at < reads.length; at++) {
+    const { request, origin } = reads[at]!;
+    out.note({ kind, id: request.id, index: state.commitIndex });
+    reads[at] = { request, origin, readIndex: state.commitIndex, round };
+  }
+  confirmRounds(state, lead, context);
 }

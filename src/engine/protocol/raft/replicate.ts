@@ -2,7 +2,7 @@
 import type { OperationId, ReplicaId, Reply, Request } from '../../model.ts';
 import { appendEntry, entriesFrom, entryAt, lastIndex, termAt } from './log.ts';
 import type { Entry } from './log.ts';
-import { answer } from './roles.ts';
+import { answer, ownReply } from './roles.ts';
 import { majority } from './state.ts';
 import type { Context, Leadership, Progress, RaftState } from './state.ts';
 
@@ -222,6 +222,6 @@ export function applyCommitted(state: RaftState, context: Context): void {
     const origin = state.role.writes.get(request.id);
     if (origin === undefined) continue;
     state.role.writes.delete(request.id);
-    answer(state, context, origin, request.id, { ...reply, answeredBy: [state.self] });
+    answer(state, context, origin, request.id, ownReply(state, reply));
   }
 }

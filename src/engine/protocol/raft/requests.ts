@@ -6,7 +6,7 @@ import type { OperationId, ReplicaId, Reply, Request } from '../../model.ts';
 import { lastIndex, termAt } from './log.ts';
 import { beginRead } from './reads.ts';
 import { advanceCommit, appendToLog, knownReply, replicate } from './replicate.ts';
-import { abandonForwarded, answer, loseLeader } from './roles.ts';
+import { abandonForwarded, answer, loseLeader, ownReply } from './roles.ts';
 import { gathered } from './state.ts';
 import type { Context, Leadership, RaftState } from './state.ts';
 
@@ -37,7 +37,7 @@ function serve(
   }
   const known = knownReply(state, context, request);
   if (known) {
-    answer(state, context, origin, request.id, { ...known, answeredBy: [state.self] });
+    answer(state, context, origin, request.id, ownReply(state, known));
     return;
   }
   const appended = lead.writes.has(request.id);

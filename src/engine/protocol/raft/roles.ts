@@ -20,6 +20,10 @@ export function answer(
   else out.send(origin, { kind: 'forward-reply', id, reply });
 }
 
+/** The state machine's reply as this replica's. Not by a spread: in Node each copy would have a shape of its own. */
+export const ownReply = ({ self }: RaftState, reply: Reply): Reply =>
+  Object.assign({}, reply, { answeredBy: [self] });
+
 /** (Re)arms the follower's and candidate's election timer (§5.2). */
 export function resetElectionTimer({ config, out }: Context): void {
   out.setTimer('election', config.electionTimeoutMin, config.electionTimeoutMax);

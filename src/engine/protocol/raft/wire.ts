@@ -85,3 +85,14 @@ export function serves(message: RaftMessage): OperationId {
       return 0;
   }
 }
+
+/** Nine messages in ten are these. */
+export function numbers(message: RaftMessage): readonly number[] | null {
+  if (message.kind === 'append-entries') {
+    const { term, prevLogIndex, prevLogTerm, leaderCommit, round } = message;
+    return [term, prevLogIndex, prevLogTerm, leaderCommit, round, message.serves];
+  }
+  if (message.kind !== 'append-entries-reply') return null;
+  const { term, round, index, copied } = message;
+  return copied ? [term, round, index, 1, message.serves] : [term, round, index, message.serves];
+}

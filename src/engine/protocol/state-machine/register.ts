@@ -87,6 +87,45 @@ function applyOperation(state: Registers, request: Request, index: number, under
   return { outcome: 'ok', seen, data, ...more, answeredBy: NOBODY };
 }
 
+/** What a replica made of an entry. */
+interface Applied {
+  readonly request: Request;
+  readonly term: number;
+  readonly index: number;
+  readonly seen: Value;
+  readonly cell: Cell | undefined;
+  readonly reply: Reply;
+}
+
+const RECENT = 128;
+
+const isSame = (a: Value, b: Value): boolean =>
+  a === b || (a.id === b.id && a.data === b.data && a.is === b.is && a.mark === b.mark);
+
+/**
+ * All replicas apply the same entry to the same value within moments, and keep what comes of it. So the latest
+ * results are handed out again; as they never change, nobody can tell.
+ */
+function sharing(kindOf: KindOf, writer: ReplicaId): StateMachine<Registers>['apply'] {
+  const recent = new Array<Applied | undefined>(RECENT);
+  return (state, request, index, term) => {
+    const { key } = request.op;
+    const before = state.cells.get(key);
+    const seen = before?.value ?? ABSENT;
+    const known = recent[index & (RECENT - 1)];
+    const isKnown = known?.request === request && known.index === index && known.term === term;
+    if (isKnown && isSame(known.seen, seen)) {
+      if (known.cell) state.cells.set(key, known.cell);
+      return known.reply;
+    }
+    const reply = applyOperation(state, request, index, { kindOf, replica: writer + term });
+    const after = state.cells.get(key);
+    const cell = after === before ? undefined : after;
+    recent[index & (RECENT - 1)] = { request, term, index, seen, cell, reply };
+    return reply;
+  };
+}
+
 /** A register per key, starting from the numbers that the scenario gives. `writer`: see `writerOf`. */
 export function createRegisters(
   initial: Readonly<Record<Key, number>>,
@@ -103,8 +142,7 @@ export function createRegisters(
   });
   return {
     initial: first,
-    apply: (state, request: Request, index, term) =>
-      applyOperation(state, request, index, { kindOf, replica: writer + term }),
+    apply: sharing(kindOf, writer),
     read: answer,
     clone: (state) => ({ cells: new Map(state.cells) }),
     snapshot: (state): readonly (readonly [Key, Cell])[] => [...state.cells],
