@@ -2,7 +2,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { imported } from '../../src/engine/checker/imported.ts';
-import { Lineage, inOneLine } from '../../src/engine/checker/lineage.ts';
 import { SessionChecker } from '../../src/engine/checker/sessions.ts';
 import { ByOperation } from '../../src/engine/history/by-operation.ts';
 import { eventsOf, History } from '../../src/engine/history/recorder.ts';
@@ -131,29 +130,6 @@ test('a replica remembers the 16 greatest ids of each client, each as it came fi
 test('the name of a time-out is that of its own operation, whichever was asked for before', () => {
   const ids = [operationId(0, 0), operationId(0, 1), operationId(256, 1), operationId(0, 1)];
   expect(ids.map(timerOf)).toEqual(ids.map((id) => `operation/${id}`));
-});
-
-test('of two ranks in one line the greater descends from the other, whatever becomes known later', () => {
-  const link = fc.tuple(fc.integer({ min: 1, max: 12 }), fc.nat(12));
-  let compared = 0;
-  fc.assert(
-    fc.property(fc.array(link, { maxLength: 20, size: 'max' }), (links) => {
-      const lineage = new Lineage();
-      const ranked: (readonly [version: number, rank: number])[] = [];
-      for (const [version, parent] of links) {
-        if (version !== parent) lineage.link(version, parent);
-        ranked.push([version, lineage.rankOf(version)], [parent, lineage.rankOf(parent)]);
-      }
-      for (const [a, older] of ranked) {
-        for (const [b, newer] of ranked.filter(([, it]) => inOneLine(older, it) && it >= older)) {
-          expect(lineage.kinship(a, b)).toBe(newer > older ? 'ancestor' : 'same');
-          if (newer > older) compared++;
-        }
-      }
-    }),
-    { numRuns: 50 },
-  );
-  expect(compared).toBeGreaterThan(100);
 });
 
 test('a replica that holds another value does not take over what others made of an entry', () => {

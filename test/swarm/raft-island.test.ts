@@ -84,7 +84,7 @@ test.each(SEEDS)(
     });
     expect(refused.finishedAt - refused.invokedAt).toBeLessThan(150 * MS);
     const asked = simulation
-      .flights(10_000 * MS)
+      .flights(2000 * MS)
       .filter(({ serves, kind }) => serves === refused.id && kind === 'pre-vote');
     expect(asked.map(({ fate, death }) => [fate, death?.why])).toEqual([
       ['died', 'cut'],

@@ -12,22 +12,6 @@ import type { VersionId } from '../model.ts';
 /** What one version is to another. */
 export type Kinship = 'same' | 'ancestor' | 'descendant' | 'none';
 
-/**
- * Where a version stands, as one number. Of two in one line the greater descends from the other, and that stays
- * true whatever becomes known later.
- */
-export type Rank = number;
-/** In line with no other, nor with itself. */
-export const UNRANKED: Rank = NaN;
-/** More than a line has versions. */
-const LINE = 2 ** 24;
-
-export const inOneLine = (a: Rank, b: Rank): boolean =>
-  Math.floor(a * (1 / LINE)) === Math.floor(b * (1 / LINE));
-
-/** Lines begun so far, by any lineage: clones must not give two of them one number. */
-let lines = 0;
-
 /** Replaced when a tree moves: clones share them. Points to itself where a tree starts. */
 class Node {
   readonly version: VersionId;
@@ -42,7 +26,6 @@ class Node {
    * another clone, it only makes a line end early.
    */
   readonly line: Node;
-  readonly rank: Rank;
   private isCarriedOn = false;
 
   constructor(version: VersionId, parent: Node | null) {
@@ -52,7 +35,6 @@ class Node {
     this.root = parent ? parent.root : this;
     this.jump = parent ? jumpFrom(parent) : this;
     this.line = parent && !parent.isCarriedOn ? parent.line : this;
-    this.rank = this.line === this ? lines++ * LINE : parent!.rank + 1;
     if (parent) parent.isCarriedOn = true;
   }
 
@@ -96,10 +78,6 @@ export class Lineage {
     const parents = waiting.map((each) => this.nodes.get(each)!.parent.version);
     this.grow(version, parent);
     waiting.forEach((each, i) => this.grow(each, parents[i]!));
-  }
-
-  rankOf(version: VersionId): Rank {
-    return this.nodes.get(version)?.rank ?? UNRANKED;
   }
 
   /** What `a` is to `b`, as far as is known. The initial version is everybody's ancestor. */

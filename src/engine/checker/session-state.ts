@@ -4,8 +4,6 @@
  * that can be compared, so nearly always one.
  */
 import type { VersionId } from '../model.ts';
-import { UNRANKED, inOneLine } from './lineage.ts';
-import type { Rank } from './lineage.ts';
 import type { Guarantee, SessionStatus, SessionViolation } from './verdict.ts';
 
 /** A version that a session may not go back behind: it, or somebody it knows of, read or wrote it. */
@@ -16,9 +14,6 @@ export interface Floor {
   /** An earlier floor that cannot be compared with this one. */
   readonly beside: Floor | undefined;
 }
-
-/** In place of `via`, among numbers. */
-export const OWN = -1;
 
 /** How one version stands to another: as old, older (and how we know), newer, or nobody can tell. */
 export type Age = 'same' | 'values' | 'versions' | 'newer' | 'undecided';
@@ -39,62 +34,28 @@ export class Duty {
   violations = 0;
   first: SessionViolation | null = null;
   readonly guarantee: Guarantee;
-  /**
-   * By key, of the latest floor its version, rank and `via`. As objects they would be made for each deed that a
-   * reader takes over, a million times a minute.
-   */
-  private latest: number[] = [];
-  /** By key, the floors beside it. They are replaced, never changed: clones share them. */
-  private beside: (Floor | undefined)[] = [];
+  /** By key, the latest. They are replaced, never changed: clones share them. */
+  private floors: (Floor | undefined)[] = [];
 
   constructor(guarantee: Guarantee) {
     this.guarantee = guarantee;
   }
 
   floorOf(key: number): Floor | undefined {
-    const version = this.latest[3 * key];
-    if (version === undefined) return undefined;
-    const via = this.latest[3 * key + 2]!;
-    return { version, via: via === OWN ? null : via, beside: this.beside[key] };
-  }
-
-  /** Whether ranks alone tell that the key has a floor, and that this version is not behind it. */
-  isKeptBy(key: number, rank: Rank): boolean {
-    const floor = this.rankAt(key);
-    return inOneLine(rank, floor) && rank >= floor;
+    return this.floors[key];
   }
 
   /** Adds a floor unless one that is there makes it superfluous. True when it was news. */
-  raise(key: number, version: VersionId, rank: Rank, via: VersionId, ageOf: Ages): boolean {
-    const floor = this.rankAt(key);
-    if (!inOneLine(rank, floor)) return this.weigh(key, version, rank, via, ageOf);
-    if (rank > floor) this.set(key, version, rank, via);
-    return rank > floor;
-  }
-
-  /** The same where ranks do not tell. */
-  private weigh(key: number, version: VersionId, rank: Rank, via: VersionId, ageOf: Ages): boolean {
+  raise(key: number, version: VersionId, via: VersionId | null, ageOf: Ages): boolean {
+    const latest = this.floors[key];
     let staying: Floor[] | undefined;
-    for (let floor = this.floorOf(key); floor; floor = floor.beside) {
+    for (let floor = latest; floor; floor = floor.beside) {
       const age = ageOf(version, floor.version);
       if (age === 'undecided') (staying ??= []).push(floor);
       else if (age !== 'newer') return false;
     }
-    if (staying ?? this.beside[key]) this.beside[key] = staying?.reduceRight(linked, undefined);
-    // With others beside it, its rank does not tell all.
-    this.set(key, version, staying ? UNRANKED : rank, via);
+    this.floors[key] = { version, via, beside: staying?.reduceRight(linked, undefined) };
     return true;
-  }
-
-  private rankAt(key: number): Rank {
-    return 3 * key < this.latest.length ? (this.latest[3 * key + 1] ?? UNRANKED) : UNRANKED;
-  }
-
-  private set(key: number, version: VersionId, rank: Rank, via: VersionId): void {
-    const { latest } = this;
-    latest[3 * key] = version;
-    latest[3 * key + 1] = rank;
-    latest[3 * key + 2] = via;
   }
 
   clone(): Duty {
@@ -103,8 +64,7 @@ export class Duty {
     copy.undecided = this.undecided;
     copy.violations = this.violations;
     copy.first = this.first;
-    copy.latest = this.latest.slice();
-    copy.beside = this.beside.slice();
+    copy.floors = this.floors.slice();
     return copy;
   }
 }
@@ -119,31 +79,27 @@ const linked = (beside: Floor | undefined, floor: Floor): Floor =>
 class Deeds {
   length = 0;
   /**
-   * Of each the version, its rank, then twice the number of its key and one more for a write. Clones share the array:
+   * Of each the version, then twice the number of its key and one more for a write. Clones share the array:
    * it is only ever pushed to, and each trusts no more than its own length.
    */
   private numbers: number[] = [];
 
-  push(key: number, version: VersionId, rank: Rank, wrote: boolean): void {
-    const end = 3 * this.length++;
+  push(key: number, version: VersionId, wrote: boolean): void {
+    const end = 2 * this.length++;
     if (this.numbers.length !== end) this.numbers = this.numbers.slice(0, end);
-    this.numbers.push(version, rank, 2 * key + (wrote ? 1 : 0));
+    this.numbers.push(version, 2 * key + (wrote ? 1 : 0));
   }
 
   keyAt(index: number): number {
-    return this.numbers[3 * index + 2]! >> 1;
+    return this.numbers[2 * index + 1]! >> 1;
   }
 
   versionAt(index: number): VersionId {
-    return this.numbers[3 * index]!;
-  }
-
-  rankAt(index: number): Rank {
-    return this.numbers[3 * index + 1]!;
+    return this.numbers[2 * index]!;
   }
 
   isWrite(index: number): boolean {
-    return (this.numbers[3 * index + 2]! & 1) === 1;
+    return (this.numbers[2 * index + 1]! & 1) === 1;
   }
 
   clone(): Deeds {

@@ -25,7 +25,7 @@ import type { HistoryEvent, OperationRecord } from '../history/history.ts';
 import { INITIAL, clientOf } from '../model.ts';
 import type { ClientId, VersionId } from '../model.ts';
 import { Lineage } from './lineage.ts';
-import { OWN, SessionState, perGuarantee } from './session-state.ts';
+import { SessionState, perGuarantee } from './session-state.ts';
 import type { Ages, Duty } from './session-state.ts';
 import type { SessionStatus, SessionViolation } from './verdict.ts';
 
@@ -118,13 +118,8 @@ export class SessionChecker {
     version: VersionId,
   ): readonly SessionViolation[] {
     const session = this.writable(client);
-    const rank = this.lineage.rankOf(version);
     let broken = NOTHING;
     for (const duty of session.allDuties) {
-      if (duty.isKeptBy(key, rank)) {
-        duty.checked++;
-        continue;
-      }
       const violation = this.judge(duty, event, client, key, version);
       if (!violation) continue;
       duty.violations++;
@@ -132,17 +127,16 @@ export class SessionChecker {
       this.found.push(violation);
       broken = [...broken, violation];
     }
-    const isNews = session.duties['monotonic-reads'].raise(key, version, rank, OWN, this.ageOf);
-    if (isNews) session.deeds.push(key, version, rank, false);
+    const isNews = session.duties['monotonic-reads'].raise(key, version, null, this.ageOf);
+    if (isNews) session.deeds.push(key, version, false);
     this.learn(session, client, version);
     return broken;
   }
 
   private wrote(client: ClientId, key: number, version: VersionId): void {
     const session = this.writable(client);
-    const rank = this.lineage.rankOf(version);
-    session.duties['read-your-writes'].raise(key, version, rank, OWN, this.ageOf);
-    session.deeds.push(key, version, rank, true);
+    session.duties['read-your-writes'].raise(key, version, null, this.ageOf);
+    session.deeds.push(key, version, true);
   }
 
   /** The session has read a write: what its maker had done and read by then now binds it, too. */
@@ -153,11 +147,9 @@ export class SessionChecker {
     if (until === undefined) return;
     const { deeds } = this.at(maker) ?? NOBODY;
     const { duties, known } = session;
-    const written = duties['monotonic-writes'];
-    const read = duties['writes-follow-reads'];
     for (let i = known[maker] ?? 0; i < until; i++) {
-      const duty = deeds.isWrite(i) ? written : read;
-      duty.raise(deeds.keyAt(i), deeds.versionAt(i), deeds.rankAt(i), write, this.ageOf);
+      const duty = deeds.isWrite(i) ? duties['monotonic-writes'] : duties['writes-follow-reads'];
+      duty.raise(deeds.keyAt(i), deeds.versionAt(i), write, this.ageOf);
     }
     known[maker] = Math.max(known[maker] ?? 0, until);
   }

@@ -153,7 +153,7 @@ export interface Simulation {
   powers(service: string, key: Key, joined: readonly string[]): readonly Powers[] | null;
   /** All that the inspector shows of a replica; undefined while it is down. */
   inside(slot: number): Inside | undefined;
-  /** In flight now, and those that died within the last `micros`. */
+  /** In flight now, and those that died within the last `recentDeaths` (2 s at most). */
   flights(recentDeaths: Micros): readonly Flight[];
   /** By host: inputs that wait or are being worked on; 0 where nothing takes time. */
   readonly queues: readonly number[];

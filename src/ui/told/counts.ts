@@ -14,7 +14,7 @@ export interface AnsweredRow {
   readonly name: string;
   readonly answered: number;
   readonly closed: number;
-  /** Looked for in the whole history, each time. */
+  /** Looked for when first read. */
   readonly operations: readonly OperationRecord[];
 }
 
@@ -25,7 +25,8 @@ type Seen = Pick<State, 'scenario' | 'slice'>;
 /** Operations asked since the last open cut (all of them when nothing is cut), without open ones. */
 export function sinceCut({ slice }: Seen): readonly OperationRecord[] {
   const since = slice.cutSince ?? 0;
-  return slice.operations.filter((one) => one.outcome !== null && one.invokedAt >= since);
+  const from = since > 0 ? slice.operations.findLastIndex((one) => one.invokedAt < since) + 1 : 0;
+  return slice.operations.slice(from).filter(({ outcome }) => outcome !== null);
 }
 
 /**
@@ -38,13 +39,14 @@ export function answeredRows(words: Messages, state: Seen): readonly AnsweredRow
   const asked = askedSinceCut(slice);
   const rowOf = (id: string, name: string, rowFor: RowFor): AnsweredRow => {
     const own = asked.filter((some) => rowFor(some) === id);
+    let operations: readonly OperationRecord[] | undefined;
     return {
       id,
       name,
       answered: own.reduce((sum, { answered }) => sum + answered, 0),
       closed: own.reduce((sum, { closed }) => sum + closed, 0),
       get operations() {
-        return sinceCut(state).filter((one) => rowFor(one) === id);
+        return (operations ??= sinceCut(state).filter((one) => rowFor(one) === id));
       },
     };
   };

@@ -23,7 +23,7 @@ const REPLAY_MS = 4;
  */
 const COPY_SHARE = 0.0125;
 const SPACING_MIN = 200;
-const SPACING_MAX = 28_000;
+const SPACING_MAX = 20_000;
 
 export class Keyframes {
   /** By time. The first is the run's beginning and stays. */
@@ -54,14 +54,11 @@ export class Keyframes {
     return (total.ms / Math.max(1, total.events)) * events;
   }
 
-  /**
-   * Copies `simulation` if it has gone far enough past the last copy, which is as far as may be while it is
-   * `hurried`; returns the wall time after.
-   */
-  offer(simulation: Simulation, beforeMs: number, wallMs: () => number, hurried = false): number {
+  /** Copies `simulation` if it has gone far enough past the last copy; returns the wall time after. */
+  offer(simulation: Simulation, beforeMs: number, wallMs: () => number): number {
     const last = this.kept.at(-1);
     if (!last || simulation.now <= last.time) return beforeMs;
-    if (simulation.events - last.events < (hurried ? SPACING_MAX : this.spacing())) return beforeMs;
+    if (simulation.events - last.events < this.spacing()) return beforeMs;
     const copy = simulation.clone();
     const afterMs = wallMs();
     this.copyMs += (afterMs - beforeMs - this.copyMs) * 0.5;

@@ -343,7 +343,7 @@ export class RunHost {
     this.horizon.watch(scout);
     const afterMs = wallMs();
     keyframes.measured(scout.events - events, afterMs - beforeMs);
-    return keyframes.offer(scout, afterMs, wallMs, target - scout.now > AHEAD);
+    return keyframes.offer(scout, afterMs, wallMs);
   }
 
   /** The future starts again from `simulation`, and is shown from `now` on. */

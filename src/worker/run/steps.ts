@@ -11,7 +11,7 @@ import type { Intervention, Micros, Simulation } from '../../engine/index.ts';
 export type StepKind = 'event' | 'decision' | 'fault' | 'contradiction';
 /** told: all that a lecturer would tell: answers, faults, contradictions, and whatever a hand asked for. */
 export type Stride = StepKind | 'told';
-/** Moments up to the simulation's own, in no order. */
+/** Moments up to the simulation's own. */
 export type Steps = Readonly<Record<Stride, readonly Micros[]>>;
 
 /** When a scripted act, or one of a hand, breaks or mends something; a storm passes by itself. */
@@ -104,7 +104,10 @@ function before(time: Micros, moments: readonly Micros[]): number {
   return low;
 }
 
-/** How many of a keeper's steps lie between each of the ascending `edges` and the next, up to the moment `until`. */
+/**
+ * How many lie between each of the ascending `edges` and the next, up to the moment `until`. `steps` must be
+ * ascending, as a `StepKeeper` has them.
+ */
 export function countsOf(
   steps: Steps,
   edges: readonly Micros[],
