@@ -49,7 +49,7 @@ export type RowName = keyof typeof GOALS;
 
 /** What is known to stand in the way of a budget; the README has the figures. */
 const WHY_MISSED: Partial<Record<RowName, string>> = {
-  P1: 'protocols and messages are plain objects: with all observers off an event costs two thirds of the budget',
+  P1: 'protocols and messages are plain objects',
   P3: 'under Dynamo every copy of a write is followed, for lost writes and causes',
   P5: 'every event is hashed, and every answer checked',
   P6: 'a seek replays up to 20,000 events, which a slow or busy core does not do in time',
