@@ -5,7 +5,7 @@ import type { Run } from '../../src/engine/index.ts';
 import type { Observer } from '../../src/engine/kernel/ports.ts';
 import { drawRun } from '../../src/engine/swarm/draw.ts';
 import { ANYTHING } from '../../src/engine/swarm/profile.ts';
-import { runOf } from '../engine/runs.ts';
+import { ms, pay, runOf } from '../engine/runs.ts';
 
 const SEEDS = process.env['PROVE'] ? 100 : 6;
 const RUNS: readonly Run[] = [
@@ -32,32 +32,47 @@ test('routes that are worked out when asked for are those that are planned leg b
   }
 });
 
-test('the numbers that a protocol tells of a message are those among its fields', () => {
+/** The kinds of messages whose numbers their protocol told; each is held against its fields. */
+function toldIn(run: Run, until: number): string[] {
   const told = new Set<string>();
   const wrong: unknown[] = [];
-  for (const run of RUNS) {
-    const simulation = createSimulation(run, {
-      measured: false,
-      observers: (replicas) => {
-        const observer: Observer = {
-          clone: () => observer,
-          stepped(_now, slot, input) {
-            if (input.kind !== 'deliver') return;
-            const { message } = input;
-            const numbers = replicas()[slot]!.protocol.numbers?.(message);
-            if (!numbers) return;
-            told.add(message.kind);
-            const own = Object.values<unknown>(message).filter(
-              (field) => typeof field === 'number' || field === true,
-            );
-            if (String(numbers) !== String(own.map(Number))) wrong.push(message);
-          },
-        };
-        return [observer];
-      },
-    });
-    simulation.runUntil(UNTIL);
-  }
+  const simulation = createSimulation(run, {
+    measured: false,
+    observers: (replicas) => {
+      const observer: Observer = {
+        clone: () => observer,
+        stepped(_now, slot, input) {
+          if (input.kind !== 'deliver') return;
+          const { message } = input;
+          const numbers = replicas()[slot]!.protocol.numbers?.(message);
+          if (!numbers) return;
+          told.add(message.kind);
+          const own = Object.values<unknown>(message).filter(
+            (field) => typeof field === 'number' || field === true,
+          );
+          if (String(numbers) !== String(own.map(Number))) wrong.push(message);
+        },
+      };
+      return [observer];
+    },
+  });
+  simulation.runUntil(until);
   expect(wrong.slice(0, 3)).toEqual([]);
-  expect(told.size).toBe(7);
+  return [...told].toSorted();
+}
+
+const AGES = [{ path: 'services.main.dynamo.age', value: true }];
+
+test.each([
+  ['cp', [], ['append-entries', 'append-entries-reply']],
+  ['tunable', [], ['copy', 'copy-ack', 'heartbeat', 'read-reply', 'read-request']],
+  ['tunable', AGES, ['copy', 'copy-ack', 'read-request']],
+] as const)('the numbers told of a message are its own, under %s %j', (mode, settings, kinds) => {
+  const interventions = [pay(ms(1500), 'asha', 10)];
+  const told = toldIn(runOf({ mode, settings: [...settings], interventions }), ms(2000));
+  expect(told).toEqual(expect.arrayContaining([...kinds]));
+});
+
+test('and in drawn runs', () => {
+  expect(new Set(RUNS.flatMap((run) => toldIn(run, UNTIL))).size).toBe(7);
 });

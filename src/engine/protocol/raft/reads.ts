@@ -51,14 +51,17 @@ export function advanceReads(state: RaftState, lead: Leadership, context: Contex
   // Those without an index are the latest.
   if (knowsCommitted && lead.reads[lead.reads.length - 1]!.readIndex < 0)
     giveIndex(state, lead, context);
-  const { reads } = lead;
-  let waiting = 0;
-  for (let at = 0; at < reads.length; at++) {
-    const read = reads[at]!;
-    if (isProved(state, lead, read)) answerRead(state, context, read.origin, read.request);
-    else if (waiting++ < at) reads[waiting - 1] = read;
+  for (const read of lead.reads) {
+    if (isProved(state, lead, read)) return answerProved(state, lead, context);
   }
-  if (waiting < reads.length) reads.length = waiting;
+}
+
+function answerProved(state: RaftState, lead: Leadership, context: Context): void {
+  lead.reads = lead.reads.filter((read) => {
+    if (!isProved(state, lead, read)) return true;
+    answerRead(state, context, read.origin, read.request);
+    return false;
+  });
 }
 
 const isProved = (state: RaftState, lead: Leadership, { readIndex, round }: PendingRead): boolean =>
