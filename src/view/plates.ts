@@ -196,6 +196,7 @@ export const placePlates = (
   leaders: readonly string[],
   reserved: readonly Rect[],
 ): Plates => {
+  if (model.chips.length === 0 && !model.counter) return { chips: [], counter: null };
   const land = landOf(layout);
   const obstacles = [...obstaclesOf(layout, leaders), ...reserved];
   const low = layout.kind === 'phone' && layout.height < LOW_MAP;

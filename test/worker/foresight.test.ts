@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Mode, Run, Simulation } from '../../src/engine/index.ts';
-import { encodeLink } from '../../src/share/link.ts';
+import { decodeLink, encodeLink } from '../../src/share/link.ts';
 import type { Device } from '../../src/store/beside/thrift.ts';
 import type { State } from '../../src/store/state/state.ts';
 import { takeInspection } from '../../src/worker/run/inspection.ts';
@@ -65,7 +65,7 @@ function expectExact({ run, playhead, slice }: State): void {
 }
 
 describe('a foreseen rule', () => {
-  test('is there in the next frame, and the page is as if it had waited', () => {
+  test('is there with the press, and the page is as if it had waited', () => {
     const [foreseeing, waiting] = [
       openAtRest(),
       openAtRest({ device: { hardwareConcurrency: 1 } }),
@@ -73,12 +73,67 @@ describe('a foreseen rule', () => {
     for (const theatre of [foreseeing, waiting]) theatre.rest();
     expect(foreseeing.begun).toEqual(['cp', 'ap']);
     expect(waiting.begun).toEqual(['cp']);
-    expect(foreseeing.choose('ap')).toBeLessThanOrEqual(16);
+    expect(foreseeing.choose('ap')).toBe(0);
     expect(waiting.choose('ap')).toBeGreaterThan(300);
     expect(foreseeing.state()).toEqual(waiting.state());
     expect(foreseeing.state().branches).toMatchObject([{ run: RUN, leftAt: AT }]);
     expectExact(foreseeing.state());
     expect(foreseeing.begun).toEqual(['cp', 'ap']);
+  });
+
+  test('is painted before anything else is done, and is not drawn a second time', () => {
+    const { app, state, rest, address } = openAtRest();
+    rest();
+    const { fragment } = address;
+    app.actions.setMode('ap');
+    const { scenario, slice, run } = state();
+    rest(2);
+    expect(address.fragment).toBe(fragment);
+    rest(1);
+    expect(decodeLink(address.fragment)).toMatchObject({ value: { run, playhead: AT } });
+    rest();
+    expect(state().scenario).toBe(scenario);
+    expect(state().slice).toBe(slice);
+  });
+
+  test('is there with the press each time, and at once again in the next frames', () => {
+    const { state, rest, choose, begun } = openAtRest();
+    for (const mode of ['ap', 'cp', 'ap'] as const) {
+      rest();
+      expect(choose(mode)).toBe(0);
+      expectExact(state());
+    }
+    for (const mode of ['cp', 'ap', 'cp'] as const) {
+      expect(choose(mode)).toBeLessThanOrEqual(64);
+      expectExact(state());
+    }
+    expect(begun).toEqual(['cp', 'ap']);
+  });
+
+  test.each<[string, (theatre: ReturnType<typeof openAtRest>) => void]>([
+    ['cuts', ({ app }) => app.actions.cut(ISLAND)],
+    ['looks back', ({ app }) => app.actions.look(ms(2000))],
+    ['takes it back', ({ app }) => app.actions.undo()],
+    ['takes another seed', ({ app }) => app.actions.anotherSeed()],
+  ])('is like one that was waited for to a hand that %s before it is painted', (_, act) => {
+    const [foreseen, waited] = [LAPTOP, { hardwareConcurrency: 1 }].map((device) => {
+      const theatre = openAtRest({ device });
+      theatre.rest();
+      theatre.choose('ap');
+      act(theatre);
+      theatre.rest(200);
+      return theatre.state();
+    });
+    expect(foreseen).toEqual(waited);
+  });
+
+  test('is not shown as it was at another moment', () => {
+    const { app, state, until, rest, choose } = openAtRest();
+    rest();
+    app.actions.look(ms(2000));
+    until((now) => isShown(now) && now.playhead === ms(2000));
+    expect(choose('ap')).toBeGreaterThan(0);
+    expectExact(state());
   });
 
   test('has its whole past to look at, and undo leads back at once', () => {
@@ -103,17 +158,19 @@ describe('a foreseen rule', () => {
     if (when === 'before') app.actions.openPanel('inspector');
     rest();
     app.actions.setMode('ap');
-    app.actions.openPanel('inspector');
+    if (when === 'with') app.actions.openPanel('inspector');
     rest();
     expect(state().inside).toEqual(takeInspection(alone({ ...RUN, mode: 'ap' }, AT)));
   });
 
-  test('tells of the wallet that is looked at with the press', () => {
+  test.each(['before', 'with'])('tells of the wallet that is looked at %s the press', (when) => {
+    const sight = { service: 'main', key: 'family-1' };
     const [foreseen, waited] = [LAPTOP, { hardwareConcurrency: 1 }].map((device) => {
       const { app, state, rest } = openAtRest({ device });
+      if (when === 'before') app.actions.lookAt(sight);
       rest();
       app.actions.setMode('ap');
-      app.actions.lookAt({ service: 'main', key: 'family-1' });
+      if (when === 'with') app.actions.lookAt(sight);
       rest();
       return state().slice;
     });
@@ -139,6 +196,7 @@ describe('a foreseen rule', () => {
     rest();
     fails = true;
     app.actions.setMode('ap');
+    app.actions.play(true);
     until((now) => now.notice?.key === 'runFailed' && isShown(now));
     expect(state().run).toEqual(RUN);
     expectExact(state());

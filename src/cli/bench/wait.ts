@@ -14,6 +14,8 @@ const AT = 60_000_000;
 const [FROM, TO] = ['cp', 'ap'] as const;
 const ROUNDS = 3;
 const SLOWER = 4;
+/** Playwright's `hover` and a new DevTools session have the whole page rastered anew: that is not the press. */
+const HOVER_MS = 1000;
 const FORESEEN_MAX_MS = 300;
 const SLOWED_MAX_MS = 6000;
 
@@ -60,6 +62,7 @@ async function waitedIn(built: BuiltPage): Promise<Waited[][]> {
       await page.evaluate(timing(wanted.traceHash().slice(0, 4)));
       await page.locator(`.rule-choices label:has([value=${TO}])`).hover();
       const waited = await slowed(built.browser, factor, async () => {
+        await page.waitForTimeout(HOVER_MS);
         await page.mouse.down();
         await page.mouse.up();
         return page.evaluate<Waited>('window.waited');

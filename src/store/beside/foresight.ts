@@ -5,13 +5,16 @@
  */
 import type { StoreApi } from 'zustand/vanilla';
 import { MODES, isSameButHands, isSameRun, resolveScenario } from '../../engine/index.ts';
-import type { Micros, Run } from '../../engine/index.ts';
+import type { Micros, Run, Scenario } from '../../engine/index.ts';
 import { EngineClient } from '../../worker/run/client.ts';
+import type { Frame } from '../../worker/run/frame.ts';
 import type { Heard } from '../../worker/run/heard.ts';
 import type { OpenLine } from '../../worker/run/line.ts';
-import type { Tape } from '../../worker/run/messages.ts';
+import type { Outlook, Tape } from '../../worker/run/messages.ts';
+import type { Slice } from '../../worker/run/slice-types.ts';
 import { ruleNow } from '../run/main-service.ts';
 import { countAhead } from '../run/meter-counts.ts';
+import type { RunView } from '../run/run-view.ts';
 import type { Session } from '../run/session.ts';
 import { switched } from '../run/tuning.ts';
 import type { State } from '../state/state.ts';
@@ -30,6 +33,16 @@ const FOLLOW_MS = 300;
 const PART: Micros = 5_000_000;
 /** So many turns of the worker for each animation frame: a hidden tab has none. */
 const TURNS = 4;
+/** Other work would hold up a picture in its own animation frame, and in the next, in which it is rastered. */
+const PAINT_FRAMES = 2;
+
+/** All that the page needs to show a moment. */
+interface Still {
+  readonly scenario: Scenario;
+  readonly slice: Slice;
+  readonly frame: Frame;
+  readonly outlook: Outlook;
+}
 
 const ignore = (): void => undefined;
 
@@ -62,6 +75,8 @@ export class Foresight {
   private failed: Run | null = null;
   /** The moment of the last frame, and whether all of it was told. */
   private told = { time: 0, settled: false };
+  private still: Partial<Still> = {};
+  private paintedIn = 0;
   /** The frame asked for last was the playhead's. */
   private isNear = false;
   private restMs = 0;
@@ -69,16 +84,22 @@ export class Foresight {
   private turns = 0;
 
   private readonly heard: Heard = {
-    onFrame: ({ time }, _, settled) => {
-      this.told = { time, settled };
+    onLoaded: (scenario) => {
+      this.still = { scenario };
+    },
+    onSlice: (slice) => {
+      this.still = { ...this.still, slice };
+      countAhead(slice);
+    },
+    onFrame: (frame, outlook, settled) => {
+      this.told = { time: frame.time, settled };
+      this.still = { ...this.still, frame, outlook };
       if (this.isNear) this.sinceCaughtUpMs = 0;
     },
     onReached: () => this.goOn(),
     onReplaced: () => this.fail(),
     onRunFailed: () => this.fail(),
     onTrouble: () => this.fail(),
-    onLoaded: ignore,
-    onSlice: countAhead,
     onFeed: ignore,
     onInside: ignore,
     onActed: ignore,
@@ -90,7 +111,12 @@ export class Foresight {
     this.session = session;
     this.openLine = openLine;
     this.thrift = new Thrift(device);
-    session.foreseen = (shown, tape) => this.trade(shown, tape);
+    session.foreseen = (view, tape) => this.trade(view, tape);
+  }
+
+  /** To be asked once in each animation frame: whether that is left to a picture which a press has shown. */
+  paints(): boolean {
+    return this.paintedIn-- > 0;
   }
 
   /** Screen time passed. */
@@ -127,7 +153,8 @@ export class Foresight {
     const runs = alternatives(state);
     const kept = hosted && runs.find((run) => isSameButHands(run, hosted));
     if (client && kept) {
-      if (!isSameRun(kept, hosted)) this.follow(client, kept, 'retape');
+      // Of a run that was on screen nothing has been heard here.
+      if (!isSameRun(kept, hosted) || !this.still.scenario) this.follow(client, kept, 'retape');
     } else if (hosted) {
       // The next frame decides whether the new run is worth another.
       this.close();
@@ -157,17 +184,41 @@ export class Foresight {
     this.isNear = time === playhead;
   }
 
-  private trade(shown: EngineClient, tape: Tape): EngineClient | null {
+  private trade(view: RunView, tape: Tape): boolean {
     const { client } = this;
+    const shown = view.client;
     const [hosted, left] = [client?.tape, shown.tape];
     this.turns = 0;
-    if (!client || !hosted || !left || !isSameButHands(hosted.run, tape.run)) return null;
-    client.relieve(shown, tape);
+    if (!client || !hosted || !left || !isSameButHands(hosted.run, tape.run)) return false;
+    const isAlike = isSameRun(hosted.run, tape.run) && client.tellsAs(shown);
+    const still = isAlike ? this.stillOf(tape.playhead) : null;
+    client.relieve(shown, tape, still !== null);
+    view.client = client;
     this.client = shown;
     this.aimedAt = null;
+    this.restMs = 0;
+    this.still = {};
     this.told = { time: left.playhead, settled: false };
     if (shown.hasFailed) this.fail();
-    return client;
+    if (still) this.show(still, view.heard);
+    return true;
+  }
+
+  /** Null unless all of this moment was told. */
+  private stillOf(time: Micros): Still | null {
+    const { scenario, slice, frame, outlook } = this.still;
+    const isTold = this.told.settled && this.told.time === time;
+    return isTold && scenario && slice && frame && outlook
+      ? { scenario, slice, frame, outlook }
+      : null;
+  }
+
+  /** With the press itself: the page is rendered once, and not again for each answer of the worker. */
+  private show({ scenario, slice, frame, outlook }: Still, heard: Heard): void {
+    heard.onLoaded(scenario);
+    heard.onSlice(slice);
+    heard.onFrame(frame, outlook, true);
+    this.paintedIn = PAINT_FRAMES;
   }
 
   private fail(): void {

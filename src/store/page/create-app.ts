@@ -168,8 +168,8 @@ class Application implements App {
   };
 
   private readonly tick = (elapsedMs: number): void => {
-    // A hidden tab or a long hiccup: time stood still.
-    if (elapsedMs > GAP_MS) return;
+    // A picture that comes first, a hidden tab or a long hiccup: time stood still.
+    if (this.replays.foresight?.paints() || elapsedMs > GAP_MS) return;
     const limits = { ...this.director.limits(), ...this.beside?.limits() };
     this.session.tick(elapsedMs, { ...limits, hold: limits.hold || this.drawing });
     this.beside?.tick(elapsedMs);

@@ -36,7 +36,7 @@ export class Replays {
   private waiting: (() => void)[] = [];
   /** Counts the runs that replaced one another: a late answer about one before is none. */
   private runs = 0;
-  private foresight: Foresight | undefined;
+  foresight: Foresight | undefined;
 
   constructor(ports: ReplayPorts) {
     this.ports = ports;
@@ -100,7 +100,8 @@ export class Replays {
     const rewindMs = this.state.reducedMotion || !rewind ? 0 : REWIND_MS;
     this.ports.store.setState({ notice: null });
     this.show(kind, next, this.ports.session.playhead, { rewindMs });
-    this.ports.save();
+    // One that is there already is kept once it is painted.
+    if (this.busy) this.ports.save();
   }
 
   /** Another run in the place of the one on screen. `keep`: undo leads back to that one. */

@@ -23,6 +23,7 @@ export interface ViewPorts extends Pick<
 export class RunView {
   /** Another takes its place where that one has foreseen the run. */
   client: EngineClient;
+  readonly heard: Heard;
   readonly frames = new Frames();
   /** Null while what lies ahead is not known. */
   outlook: Outlook | null = null;
@@ -41,7 +42,7 @@ export class RunView {
   /** `isOwn`: the page's own run has an understudy where it would take long to come back. */
   constructor(openLine: OpenLine, ports: ViewPorts, isOwn = false) {
     this.ports = ports;
-    const heard: Heard = {
+    this.heard = {
       ...ports,
       onFrame: (frame, outlook, settled) => this.hearFrame(frame, outlook, settled),
       onSlice: (slice) => this.hear({ slice }),
@@ -55,7 +56,7 @@ export class RunView {
         ports.onReplaced();
       },
     };
-    this.client = new EngineClient(openLine, heard, isOwn);
+    this.client = new EngineClient(openLine, this.heard, isOwn);
   }
 
   get hasNews(): boolean {

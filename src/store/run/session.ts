@@ -41,8 +41,8 @@ export class Session {
   private readonly deeds = new Deeds();
   /** Who hears what a study has found: the time machine, once there is one. */
   onFound: ((found: Found) => void) | null = null;
-  /** Gives a client that has foreseen this run and has relieved the one on screen; null: there is none. */
-  foreseen: ((shown: EngineClient, tape: Tape) => EngineClient | null) | null = null;
+  /** Gives the view a client that has foreseen this run; false: there is none. */
+  foreseen: ((view: RunView, tape: Tape) => boolean) | null = null;
 
   /** `fresh` is shown when a run fails that has none before it. */
   constructor(store: StoreApi<State>, openLine: OpenLine, reports: Reports, fresh: Tape) {
@@ -121,9 +121,8 @@ export class Session {
     this.deeds.forget();
     this.pacing.stopWaiting();
     this.reports.onLoad();
-    const foreseen = this.foreseen?.(this.client, tape);
-    if (foreseen) this.view.client = foreseen;
-    else this.client.load(tape);
+    const foreseen = this.foreseen?.(this.view, tape);
+    if (!foreseen) this.client.load(tape);
     // What is there already is not held back.
     this.rewindMs = foreseen ? 0 : rewindMs;
     this.commit({ rewinding: this.rewindMs > 0, replaying: blank && !this.frame ? 'blank' : null });

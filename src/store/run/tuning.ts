@@ -4,7 +4,7 @@
  * chosen. A run carries them, so its link does.
  */
 import { resolveScenario } from '../../engine/index.ts';
-import type { Mode, Run, Scenario } from '../../engine/index.ts';
+import type { Mode, Parsed, Run, Scenario } from '../../engine/index.ts';
 import { mistakesIn } from './broken.ts';
 import { lookingAt } from './looked.ts';
 import { isTuned, mainServiceOf, unswitched } from './main-service.ts';
@@ -95,6 +95,9 @@ export function mistakesAfter(before: Run, after: Run): 'mistake' | 'putRight' |
   return now.length === 0 ? 'putRight' : 'mistake';
 }
 
+/** The run on screen is asked about for each rule in advance, and once more with the press. */
+let last: { readonly before: Run; readonly resolved: Parsed<Scenario> } | null = null;
+
 /**
  * The run under another rule. The numbers belong to the tunable rule: they are laid aside when it
  * is left, or "always an answer" would refuse, and are back when it is chosen again.
@@ -106,7 +109,8 @@ export function switched(
   shown?: Scenario['shown'],
 ): Switched {
   const run = unswitched(before);
-  const resolved = resolveScenario(run);
+  if (last?.before !== before) last = { before, resolved: resolveScenario(run) };
+  const { resolved } = last;
   if (!resolved.ok) return { run: { ...run, mode }, parked };
   const { id, settings } = mainServiceOf(lookingAt(resolved.value, shown));
   const { rule, rest } = split(run.settings, id);

@@ -13,7 +13,7 @@ import { lookingAt } from './looked.ts';
 import type { Cost, FromWorker, Hand, Study, Tape, ToWorker } from './messages.ts';
 import { UNDERSTUDY } from './messages.ts';
 import { SliceReceiver } from './slice-news.ts';
-import { Understudy } from './understudy.ts';
+import { Standby } from './understudy.ts';
 
 const SILENCE_MS = 2000;
 /** And so much more for each operation: a long history takes a slow device seconds to tell. */
@@ -21,10 +21,6 @@ const TELLING_MS = 0.1;
 /** For a worker that waits for the wire: until its first word, or while it fetches. */
 const LOADING_MS = 15_000;
 const MOST_RESTARTS = 3;
-/** A worker that would take longer to come back has an understudy. */
-const LONG_WAY_MS = 500;
-/** Unless its history is longer: there is no memory for a second one. */
-const UNDERSTUDIED_OPERATIONS = 35_000;
 const FREE: Cost = { ms: 0, operations: 0 };
 /**
  * A worker that still shows frames so long after its first, or has simulated all that there is to do, was
@@ -39,6 +35,8 @@ interface Hosted {
   tape: Tape;
   /** A moment of it has been on screen, whole. */
   shown: boolean;
+  /** As it was heard first: every tape of the run has the same, and the page need not draw it anew. */
+  scenario: Scenario | undefined;
 }
 
 export class EngineClient {
@@ -50,6 +48,8 @@ export class EngineClient {
   /** The same, where another client hosts it. */
   private elsewhere: Tape | null = null;
   private line: Line | null = null;
+  /** What waits for the next `watch`; null: all is posted at once. */
+  private unsent: Parameters<Line['post']>[] | null = null;
   private runs = 0;
   private question = 0;
   private answered = 0;
@@ -78,14 +78,11 @@ export class EngineClient {
   cost = FREE;
   /** The worker has given the current run up. */
   hasFailed = false;
-  private understudied: boolean;
-  private understudy: Understudy | null = null;
-  /** How many came since the last worker: where memory is too short for two, they die. */
-  private understudies = 0;
+  private standby: Standby | null;
 
   /** `understudied`: the run should be back soon, however long it is. */
   constructor(openLine: OpenLine, heard: Heard, understudied = false) {
-    this.understudied = understudied;
+    this.standby = understudied ? new Standby(openLine) : null;
     this.openLine = openLine;
     this.heard = heard;
     this.connect();
@@ -117,7 +114,7 @@ export class EngineClient {
   /** Replaces the run. */
   load(tape: Tape): void {
     this.studies.clear();
-    this.dismiss();
+    this.standby?.dismiss();
     this.cost = FREE;
     if (!this.line) {
       this.restarts = 0;
@@ -140,7 +137,7 @@ export class EngineClient {
 
   /** Another tape of the run: what is simulated and told of it stays, as far as hands did the same. */
   retape(tape: Tape): void {
-    this.send(tape, this.runId);
+    this.send(tape, this.runId, this.current?.scenario);
   }
 
   /** From now on the worker simulates only when a frame is asked for. */
@@ -148,10 +145,19 @@ export class EngineClient {
     this.post({ type: 'rest', runId: this.runId });
   }
 
-  /** Takes the place of `other`, with this tape of the run; `other` rests, and is heard as this one was. */
-  relieve(other: EngineClient, tape: Tape): void {
+  /** Whether its frames tell all that those of `other` do. */
+  tellsAs({ watching, looked }: EngineClient): boolean {
+    return !watching.feed && !watching.inside && looked === this.looked;
+  }
+
+  /**
+   * Takes the place of `other`, with this tape of the run; `other` rests, and is heard as this one was.
+   * `isTold`: the page has the picture, and the worker is left alone until the next `watch`.
+   */
+  relieve(other: EngineClient, tape: Tape, isTold: boolean): void {
+    if (isTold) this.unsent ??= [];
     [this.heard, other.heard] = [other.heard, this.heard];
-    [this.understudied, other.understudied] = [other.understudied, this.understudied];
+    [this.standby, other.standby] = [other.standby, this.standby];
     this.watching = other.watching;
     this.looked = other.looked;
     this.dropBefore();
@@ -159,9 +165,10 @@ export class EngineClient {
     this.studies.clear();
     this.retape(tape);
     // It has the run: the frame is made while the page still answers the press.
-    this.askFrame(tape.playhead, true);
+    if (isTold) this.hasShown();
+    else this.askFrame(tape.playhead, true);
     other.attend({ feed: false, inside: false });
-    other.dismiss();
+    this.standby?.dismiss();
     other.rest();
   }
 
@@ -182,7 +189,7 @@ export class EngineClient {
     this.frameOvertaken = false;
     this.spare = null;
     const transfer = spare?.buffer instanceof ArrayBuffer ? [spare.buffer] : [];
-    this.line?.post({ type: 'frame', runId, time, sought, spare }, transfer);
+    this.post({ type: 'frame', runId, time, sought, spare }, transfer);
   }
 
   act(time: Micros, hands: readonly Hand[]): void {
@@ -228,8 +235,13 @@ export class EngineClient {
 
   /** Visible time passed: a silent worker is replaced. */
   watch(elapsedMs: number): void {
-    if (this.current?.shown) this.shownMs += elapsedMs;
-    if (this.current) this.accompany(this.current.tape.run, elapsedMs);
+    const { current, unsent, wanted, cost } = this;
+    this.unsent = null;
+    for (const letter of unsent ?? []) this.post(...letter);
+    if (current?.shown) this.shownMs += elapsedMs;
+    const isAwaited = this.tapeBefore !== null;
+    if (current)
+      this.standby?.accompany({ run: current.tape.run, time: wanted }, cost, isAwaited, elapsedMs);
     if (!this.asking && !this.acting) return;
     this.silentMs += elapsedMs;
     const allowedMs = this.onWire ? LOADING_MS : SILENCE_MS + TELLING_MS * this.cost.operations;
@@ -239,19 +251,12 @@ export class EngineClient {
   close(): void {
     this.line?.close();
     this.line = null;
-    this.dismiss();
+    this.standby?.dismiss();
   }
 
-  private accompany(run: Run, elapsedMs: number): void {
-    const { ms, operations } = this.cost;
-    if (operations > UNDERSTUDIED_OPERATIONS) return this.dismiss();
-    // While somebody waits for another run, compiler and garbage collector need the second processor.
-    const long = this.understudied && ms > LONG_WAY_MS && !this.tapeBefore;
-    if (long && !this.understudy?.alive && this.understudies < MOST_RESTARTS) {
-      this.understudies++;
-      this.understudy = new Understudy(this.openLine);
-    }
-    this.understudy?.follow({ run, time: this.wanted }, elapsedMs);
+  private hasShown(): void {
+    if (this.current) this.current.shown = true;
+    this.dropBefore();
   }
 
   private dropBefore(): void {
@@ -259,18 +264,10 @@ export class EngineClient {
     this.before = this.elsewhere = null;
   }
 
-  private dismiss(): void {
-    this.understudy?.close();
-    this.understudy = null;
-    this.understudies = 0;
-  }
-
   private connect(): void {
     this.onWire = true;
     this.shownMs = 0;
-    const { understudy } = this;
-    this.understudy = null;
-    this.understudies = 0;
+    this.unsent = null;
     try {
       const heard: Parameters<OpenLine> = [
         (message) => {
@@ -280,15 +277,16 @@ export class EngineClient {
           if (this.line === line) this.replace();
         },
       ];
-      const line: Line = understudy?.takeOver(...heard) ?? this.openLine(...heard);
+      const line: Line = this.standby?.takeOver(...heard) ?? this.openLine(...heard);
       this.line = line;
     } catch (error) {
       this.heard.onTrouble('noWorker', String(error));
     }
   }
 
-  private post(message: ToWorker): void {
-    this.line?.post(message, []);
+  private post(message: ToWorker, transfer: ArrayBuffer[] = []): void {
+    if (this.unsent) this.unsent.push([message, transfer]);
+    else this.line?.post(message, transfer);
   }
 
   private postWatch(open: boolean): void {
@@ -300,9 +298,9 @@ export class EngineClient {
     this.post({ type: 'inspect', runId: this.runId, open });
   }
 
-  private send(tape: Tape, from = UNDERSTUDY): void {
+  private send(tape: Tape, from = UNDERSTUDY, scenario?: Scenario): void {
     const runId = ++this.runs;
-    this.present({ runId, tape, shown: false }, { type: 'load', runId, tape, from });
+    this.present({ runId, tape, shown: false, scenario }, { type: 'load', runId, tape, from });
   }
 
   private present(hosted: Hosted, message: ToWorker): void {
@@ -324,7 +322,7 @@ export class EngineClient {
     this.line = null;
     this.spare = null;
     if (++this.restarts > MOST_RESTARTS) {
-      this.dismiss();
+      this.standby?.dismiss();
       this.heard.onTrouble('crashed', 'worker');
       return;
     }
@@ -347,7 +345,7 @@ export class EngineClient {
     switch (message.type) {
       case 'loaded':
         this.loading = false;
-        this.heard.onLoaded(lookingAt(message.scenario, this.looked));
+        this.heard.onLoaded(lookingAt((current.scenario ??= message.scenario), this.looked));
         return;
       case 'frame':
         // Of a run that came back: asked before it went.
@@ -390,8 +388,7 @@ export class EngineClient {
     this.spare = message.block;
     const frontier = Math.max(current.tape.frontier, frame.time);
     current.tape = { ...current.tape, playhead: frame.time, frontier };
-    current.shown ||= message.settled;
-    if (current.shown) this.dropBefore();
+    if (message.settled) this.hasShown();
     // What was on its way when the panel closed is of no use any more.
     if (message.feed && this.watching.feed) this.heard.onFeed(this.feed.unpack(message.feed));
     if (message.inside && this.watching.inside) this.heard.onInside(message.inside);

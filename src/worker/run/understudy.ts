@@ -6,10 +6,15 @@
 import type { Micros, Run } from '../../engine/index.ts';
 import type { Line, OpenLine } from './line.ts';
 import { UNDERSTUDY } from './messages.ts';
-import type { FromWorker } from './messages.ts';
+import type { Cost, FromWorker } from './messages.ts';
 
 /** Where a frame of a run that plays comes later than this, it waits for the next: time is short. */
 const LATE_MS = 40;
+/** A worker that would take longer to come back has an understudy. */
+const LONG_WAY_MS = 500;
+/** Unless its history is longer: there is no memory for a second one. */
+const MOST_OPERATIONS = 35_000;
+const MOST_UNDERSTUDIES = 3;
 
 /** The run on screen, and the moment at which it stands or to which it is on its way. */
 interface Followed {
@@ -77,5 +82,42 @@ export class Understudy {
     if (message.type !== 'reached' || !this.followed) return;
     this.reached = message.time;
     this.goOn(this.followed);
+  }
+}
+
+/** Keeps an understudy for a run while that is worth a worker. */
+export class Standby {
+  private readonly openLine: OpenLine;
+  private understudy: Understudy | null = null;
+  /** How many came since the last worker: where memory is too short for two, they die. */
+  private understudies = 0;
+
+  constructor(openLine: OpenLine) {
+    this.openLine = openLine;
+  }
+
+  /** Visible time passed. While a run `isAwaited`, compiler and garbage collector need the second processor. */
+  accompany(followed: Followed, cost: Cost, isAwaited: boolean, elapsedMs: number): void {
+    if (cost.operations > MOST_OPERATIONS) return this.dismiss();
+    const isWanted = cost.ms > LONG_WAY_MS && !isAwaited;
+    if (isWanted && !this.understudy?.alive && this.understudies < MOST_UNDERSTUDIES) {
+      this.understudies++;
+      this.understudy = new Understudy(this.openLine);
+    }
+    this.understudy?.follow(followed, elapsedMs);
+  }
+
+  /** A line to a worker that knows the run; none where there is no understudy. */
+  takeOver(...heard: Parameters<OpenLine>): Line | null | undefined {
+    const line = this.understudy?.takeOver(...heard);
+    this.understudy = null;
+    this.understudies = 0;
+    return line;
+  }
+
+  dismiss(): void {
+    this.understudy?.close();
+    this.understudy = null;
+    this.understudies = 0;
   }
 }
