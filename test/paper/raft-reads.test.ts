@@ -9,6 +9,22 @@ const write = (data: number) => ({ f: 'write', key: 'x', data }) as const;
 const answers = (cluster: Cluster, id: number): Reply[] =>
   cluster.replies.filter((reply) => reply.id === id).map(({ reply }) => reply);
 
+test('a round proves the reads that came before it, and a later read waits for its own (6.4)', () => {
+  const cluster = new Cluster({ size: 3 });
+  cluster.elect(0);
+  cluster.now = 10_000;
+  const earlier = cluster.invoke(0, read);
+  cluster.deliver(0, 1);
+  cluster.now = 20_000;
+  const later = cluster.invoke(0, read, 1);
+  cluster.deliver(1, 0);
+  expect(answers(cluster, earlier)).toMatchObject([{ outcome: 'ok' }]);
+  expect(answers(cluster, later)).toEqual([]);
+  cluster.stabilize();
+  expect(answers(cluster, earlier)).toHaveLength(1);
+  expect(answers(cluster, later)).toMatchObject([{ outcome: 'ok' }]);
+});
+
 describe('leases (6.4.1)', () => {
   const lease = { reads: 'lease' } as const;
 
