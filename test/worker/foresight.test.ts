@@ -82,14 +82,18 @@ describe('a foreseen rule', () => {
   });
 
   test('is painted before anything else is done, and is not drawn a second time', () => {
-    const { app, state, rest, address } = openAtRest();
+    const posted: string[] = [];
+    const { app, state, rest, address } = openAtRest({ onPost: ({ type }) => posted.push(type) });
     rest();
     const { fragment } = address;
+    posted.length = 0;
     app.actions.setMode('ap');
     const { scenario, slice, run } = state();
     rest(2);
     expect(address.fragment).toBe(fragment);
+    expect(posted).toEqual(['rest']);
     rest(1);
+    expect(posted).toEqual(['rest', 'load']);
     expect(decodeLink(address.fragment)).toMatchObject({ value: { run, playhead: AT } });
     rest();
     expect(state().scenario).toBe(scenario);
@@ -134,6 +138,55 @@ describe('a foreseen rule', () => {
     until((now) => isShown(now) && now.playhead === ms(2000));
     expect(choose('ap')).toBeGreaterThan(0);
     expectExact(state());
+  });
+
+  test('is not shown as it was before a hand acted, however late its worker answers', () => {
+    // One of these presses falls between the new tape and the worker's answer to it.
+    for (let frames = 12; frames < 22; frames++) {
+      const { app, state, until, rest } = openAtRest({ besideFrames: 2 });
+      rest();
+      app.actions.look(ms(3000));
+      until(isShown);
+      app.actions.cut(ISLAND);
+      until((now) => isShown(now) && now.run.interventions.length === 1);
+      app.actions.look(AT);
+      until(isShown);
+      rest(frames);
+      app.actions.setMode('ap');
+      rest(60);
+      expectExact(state());
+    }
+  });
+
+  test('tells a feed that is open', () => {
+    const { app, state, rest } = openAtRest();
+    app.actions.openPanel('feed');
+    rest();
+    app.actions.setMode('ap');
+    rest();
+    expect(state().feed?.lines).toEqual(alone({ ...RUN, mode: 'ap' }, AT).chronicle);
+  });
+
+  test('never stands beside the outcome of the rule before', () => {
+    const link = encodeLink({ run: runOf({ scenario: 'merging', mode: 'ap' }), playhead: AT });
+    const { app, state, rest, choose } = openAtRest({ fragment: link.ok ? link.value : '' });
+    app.actions.travel({ kind: 'outcome', wanted: true });
+    rest();
+    expect(state().travels?.outcome).toBeTruthy();
+    expect(choose('cp')).toBe(0);
+    expect(state().travels?.outcome).toBeNull();
+    rest();
+    expect(state().travels?.outcome).toBeTruthy();
+  });
+
+  test('gets an understudy in the place of that of the rule before', () => {
+    const { rest, choose, workersLeft } = openAtRest({ lookMs: 1 });
+    for (const mode of ['ap', 'cp'] as const) {
+      rest(400);
+      expect(workersLeft()).toBe(3);
+      choose(mode);
+      expect(workersLeft()).toBe(2);
+    }
   });
 
   test('has its whole past to look at, and undo leads back at once', () => {
@@ -247,10 +300,11 @@ describe('a foreseen rule', () => {
   });
 
   test('that is not ready leaves the picture standing, tells how far it is, and can be cancelled', () => {
-    const { app, state, until, begun } = openAtRest({ mailsPerFrame: 2 });
+    const { app, state, until, begun, address } = openAtRest({ mailsPerFrame: 2 });
     until(() => begun.length === 2, 2000);
     const { slice } = state();
     app.actions.setMode('ap');
+    expect(decodeLink(address.fragment)).toMatchObject({ value: { run: { mode: 'ap' } } });
     until(({ replaying, reached }) => replaying === 'slow' && reached > 0);
     expect(state().slice).toBe(slice);
     app.actions.giveUp();

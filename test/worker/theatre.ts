@@ -57,6 +57,8 @@ export interface TheatreOptions {
   readonly mailsPerFrame?: number;
   /** Another engine: one that fails on purpose. */
   readonly createSimulation?: typeof createSimulation;
+  /** Told of every message to a worker. */
+  readonly onPost?: (message: ToWorker) => void;
   /** What the worker fetches for runs that need the schema; without it all is there. */
   readonly fetchJudged?: () => Promise<typeof createSimulation>;
 }
@@ -107,6 +109,7 @@ export function openTheatre(options: TheatreOptions = {}): Theatre {
       : serve({ ...served, createSimulation: options.createSimulation ?? createSimulation });
     return {
       post: (message: ToWorker, transfer) => {
+        options.onPost?.(message);
         const sent = structuredClone(message, { transfer });
         mail.push(() => (closed || silent ? undefined : hearServer(sent)));
       },

@@ -3,7 +3,7 @@
  * opens again, names and compares. Looking never changes the run. Comes with the workshop.
  */
 import type { StoreApi } from 'zustand/vanilla';
-import { isSame } from '../../engine/index.ts';
+import { isSame, isSameButHands } from '../../engine/index.ts';
 import type { Intervention, Micros, Run } from '../../engine/index.ts';
 import type { Found, Stepped } from '../../worker/run/messages.ts';
 import { leave } from '../../worker/run/branches.ts';
@@ -55,7 +55,7 @@ export class TimeMachine {
     this.parts = parts;
     parts.session.onFound = (found) => this.hear(found);
     parts.store.subscribe((now, before) => {
-      if (now.run !== before.run) this.forget();
+      if (now.run !== before.run) this.forget(isSameButHands(now.run, before.run));
       this.mark(now);
       this.count(now);
       // That there was no further step is said of one moment.
@@ -126,13 +126,15 @@ export class TimeMachine {
     return this.state.branches.find((branch) => branch.id === id);
   }
 
-  /** What was found is of the run before. */
-  private forget(): void {
+  /** What was found is of the run before. The outcome of the same system stays until it is told anew. */
+  private forget(isSameSystem: boolean): void {
     this.stay();
     this.comparedAt = -1;
     this.marked = -1;
     this.counted = -1;
-    if (this.state.travels) this.patch({ marks: null, stepped: null, comparison: null });
+    const { travels } = this.state;
+    const outcome = isSameSystem ? (travels?.outcome ?? null) : null;
+    if (travels) this.patch({ marks: null, stepped: null, comparison: null, outcome });
   }
 
   private hear(found: Found): void {
