@@ -107,6 +107,8 @@ test('free play and every panel are without a barrier, trap focus and give it ba
       await open(page);
       const dialog = page.getByRole('dialog');
       await expect(dialog).toBeVisible();
+      // axe takes what is scrolled under the header for a covered target; what that is depends on the fonts.
+      await dialog.evaluate((element) => element.scrollTo(0, 0));
       for (const finding of await findings(page)) found.push(`${name}: ${finding}`);
       // As many presses as there are things to focus, and some: never out of the dialog's page.
       for (let press = 0; press < 12; press++) {
@@ -123,6 +125,26 @@ test('free play and every panel are without a barrier, trap focus and give it ba
     });
   }
   expect(found).toEqual([]);
+});
+
+test('focus that goes back up a long panel is never under its header', async ({ page }) => {
+  await openRun(page, runOf('tunable'), 1_000_000);
+  await openMenu({ page }, 'engineers');
+  await rowOf({ page }, 'Set how many').click();
+  await page.getByText('Stand-ins, repair and patience').click();
+  const dialog = page.getByRole('dialog');
+  const control = dialog.getByRole('button', { name: /A read asks.*One more/ });
+  await control.focus();
+  await page.keyboard.press('Tab');
+  await control.evaluate((element) => {
+    element.closest('dialog')!.scrollBy(0, element.getBoundingClientRect().top);
+  });
+  await page.keyboard.press('Shift+Tab');
+  await expect(control).toBeFocused();
+  const header = (await dialog.locator('header').boundingBox())!;
+  await expect
+    .poll(async () => (await control.boundingBox())!.y)
+    .toBeGreaterThanOrEqual(header.y + header.height);
 });
 
 for (const [language, tag] of [

@@ -61,7 +61,7 @@ function Phones({ meters }: { readonly meters: MeterMessages }) {
   const place = useAskedFor();
   if (phones.length === 0) return null;
   return (
-    <section className="promises" ref={place} tabIndex={-1} aria-label={meters.sessions}>
+    <section ref={place} tabIndex={-1} aria-label={meters.sessions}>
       <Heading term={meters.sessionsTerm}>{meters.sessions}</Heading>
       <p className="second">{meters.sessionsMean}</p>
       {phones.map((phone) => (
