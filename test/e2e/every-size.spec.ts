@@ -266,6 +266,8 @@ test.describe('at every size', () => {
         await page.goto('about:blank');
         await page.goto(`./#${fragmentOf(run, at, more)}`);
         await atRest(page);
+        // It comes late and takes room from the map, which follows a frame after.
+        await expect(page.locator('.lent')).toBeVisible();
         if (more?.compare) await expect(page.locator('.lane')).toHaveCount(2);
         found.push(...(await atEverySize(page, state)));
       }
