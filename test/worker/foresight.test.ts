@@ -230,30 +230,35 @@ describe('a foreseen rule', () => {
     expect(foreseen).toEqual(waited);
   });
 
-  test('that fails once it is chosen leads back to the rule before', () => {
-    let fails = false;
-    const failing = (simulation: Simulation): Simulation => {
-      const clone = simulation.clone.bind(simulation);
-      const measures = simulation.measures.bind(simulation);
-      return Object.assign(simulation, {
-        clone: () => failing(clone()),
-        measures: () => {
-          if (fails && simulation.run.mode === 'ap') throw new Error('a planted failure');
-          return measures();
-        },
+  test.each(['with the press', 'as it plays'])(
+    'that fails %s leads back to the rule before',
+    (when) => {
+      let fails = false;
+      const failing = (simulation: Simulation): Simulation => {
+        const clone = simulation.clone.bind(simulation);
+        const measures = simulation.measures.bind(simulation);
+        return Object.assign(simulation, {
+          clone: () => failing(clone()),
+          measures: () => {
+            if (fails && simulation.run.mode === 'ap') throw new Error('a planted failure');
+            return measures();
+          },
+        });
+      };
+      const { app, state, rest, until } = openAtRest({
+        createSimulation: (run) => failing(createSimulation(run)),
       });
-    };
-    const { app, state, rest, until } = openAtRest({
-      createSimulation: (run) => failing(createSimulation(run)),
-    });
-    rest();
-    fails = true;
-    app.actions.setMode('ap');
-    app.actions.play(true);
-    until((now) => now.notice?.key === 'runFailed' && isShown(now));
-    expect(state().run).toEqual(RUN);
-    expectExact(state());
-  });
+      // An open inspector has the worker asked with the press.
+      if (when === 'with the press') app.actions.openPanel('inspector');
+      rest();
+      fails = true;
+      app.actions.setMode('ap');
+      if (when === 'as it plays') app.actions.play(true);
+      until((now) => now.notice?.key === 'runFailed' && isShown(now));
+      expect(state().run).toEqual(RUN);
+      expectExact(state());
+    },
+  );
 
   test('is kept up while the run plays', () => {
     const { app, state, until, choose, begun } = openAtRest();

@@ -139,16 +139,15 @@ function Tenses({ detail }: { readonly detail: string }) {
   const first = violations[0];
   if (!first || (beat !== null && beat !== 'settled' && beat !== 'end')) return detail;
   // Payments after the repair make copies differ and agree anew: then no "since" holds.
-  const paidSince = operations.some(
-    (one) => one.op.f !== 'read' && one.finishedAt > (convergedAt ?? 0),
-  );
-  const agreed =
-    convergedAt === null || paidSince
+  const paidSince = (time: number): boolean =>
+    operations.findLast((one) => one.op.f !== 'read' && one.finishedAt > time) !== undefined;
+  const agreed = (): string =>
+    convergedAt === null || paidSince(convergedAt)
       ? words.verdict.nowAgreeShort
       : words.verdict.nowAgree({ since: convergedAt });
   return (
     <>
-      {agree ? agreed : differText(words, others)}{' '}
+      {agree ? agreed() : differText(words, others)}{' '}
       <button type="button" className="number" onClick={() => actions.openPanel('why')}>
         {words.verdict.thisRun({ contradictions: violations.length, first: first.time })}
       </button>

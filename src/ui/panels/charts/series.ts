@@ -1,13 +1,11 @@
 /** What the charts draw, column by column: recounts of the operations, and the engine's samples. */
 import type { Measures, OperationRecord } from '../../../engine/index.ts';
+import { isAnswered } from '../../../store/run/recounts.ts';
 import { closedByColumn, columnAt, quantileOf, secondsIn } from './buckets.ts';
 import type { Columns } from './buckets.ts';
 
 /** One value a column; null where there is nothing to say. */
 export type Values = readonly (number | null)[];
-
-const isAnswered = ({ outcome }: OperationRecord): boolean =>
-  outcome === 'ok' || outcome === 'declined';
 
 export interface Strip {
   readonly id: string;
