@@ -2,10 +2,8 @@
  * Hindi and Hinglish say what they mean: no word that reads as another, one name for a thing, one spelling,
  * and no verb that agrees with a person. Every branch of every sentence is read, wherever it stands.
  */
-import { readFileSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
-import { parseSync } from 'vite';
 import { describe, expect, test } from 'vitest';
+import { SOURCE_FILES, textsOf } from './texts.ts';
 
 type Tongue = 'hi' | 'hi-Latn';
 interface Rule {
@@ -39,7 +37,7 @@ const PERSON = '‹(?:who|payer|reader)›';
 const RULES: readonly Rule[] = [
   // Words that read as others.
   hi('चेक', 'a bank cheque: बैलेंस देखना', '‹who› का चेक'),
-  hi('नोट(?:ों)?', 'a banknote: पर्ची, हिसाब मिलाना', 'नोट फेंक दिया'),
+  hi('नोट(?:ों)?', 'a banknote: hint, anti-entropy', 'नोट फेंक दिया'),
   hi('राइट', 'right: लिखना, बदलाव', 'राइट का इंतज़ार'),
   hi('पे', 'on: पेमेंट करना', '₹400 पे हुए'),
   hi('मरा|मरे|मरी|मर (?:गया|गई|जाता|जाती)', 'people died: ख़त्म हुआ, खोए', 'रास्ते में मरे'),
@@ -48,8 +46,12 @@ const RULES: readonly Rule[] = [
   hi('सब्र', 'a virtue: जवाब का इंतज़ार', 'कितना सब्र'),
   hi('स्ट्रोक', 'an illness: लाइन', 'इस स्ट्रोक से'),
   hi('रो', 'weep: पंक्ति', 'रो के नाम'),
-  latn('notes?', 'a banknote: parchi, hisaab milana', 'Copies apne notes mila rahi hain'),
-  latn('log(?! file)', 'people: logs, or users and sab', 'Naye leader ke log ne badal diya'),
+  latn('notes?', 'a banknote: hint, anti-entropy', 'Copies apne notes mila rahi hain'),
+  latn(
+    '(?<!Raft )log(?! file| entr)',
+    'people: Raft log, or users and sab',
+    'Naye leader ke log ne badal diya',
+  ),
   latn('(?<!up )to', 'to: toh', 'Network kate to'),
   latn(
     'use|ise|jise|kise|inhe|unhe|jinhe',
@@ -75,13 +77,13 @@ const RULES: readonly Rule[] = [
   hi('(?:\\d+|‹(?:n|runs)›) रन', 'cricket: … बार चलाया', '200 रन में नहीं मिली'),
   latn('(?:\\d+|‹(?:n|runs)›) runs?', 'cricket: … baar chalaya', '200 runs mein nahi mili'),
   // One name for a thing.
-  hi('ग़ैर-हाज़िर|ग़ायब कॉपी', 'ऑफ़लाइन कॉपी', 'ग़ैर-हाज़िर कॉपी'),
+  hi('ग़ैर-हाज़िर|ग़ायब कॉपी', 'ऑफ़लाइन replica', 'ग़ैर-हाज़िर कॉपी'),
   hi('वक़्त|(?<!-)टाइम(?!-आउट)', 'समय', 'राइट में कितना वक़्त'),
   hi('सीनारियो|सीड', 'सिनेरियो, seed', 'एक ही सीनारियो'),
-  hi('स्टैंड-इन|बदले वाली', 'बैकअप कॉपी', 'स्टैंड-इन भी'),
-  latn('gair-haazir|gayab copy', 'offline copy', 'Gair-haazir copies'),
+  hi('स्टैंड-इन|बदले वाली', 'बैकअप replica', 'स्टैंड-इन भी'),
+  latn('gair-haazir|gayab copy', 'offline replica', 'Gair-haazir copies'),
   latn('waqt|samay', 'time', 'kitna samay'),
-  latn('stand-in|badle wali', 'backup copy', 'Stand-in bhi'),
+  latn('stand-in|badle wali', 'backup replica', 'Stand-in bhi'),
   // Acts are infinitives, and whoever reads is told कीजिए.
   hi('करो|करें|बदलो|काटो|रोको|रोक लो', 'कीजिए, करना', 'नियम बदलो'),
   latn('karo|karein|badlo|kaato|roko|rok lo', 'kijiye, karna', 'Rule badlo'),
@@ -119,81 +121,17 @@ const ALLOWED: readonly (readonly [text: RegExp, why: string])[] = [
   [/^\{from, to, amount\}$/, 'fields of a file'],
 ];
 
-interface Node {
-  readonly type?: string;
-  readonly [key: string]: unknown;
-}
-
-/** Whom and how many a rule may ask about; all else that is filled in is ‹›. */
-const ASKED = new Set(['who', 'payer', 'reader', 'n', 'runs']);
-
-/** What is filled in, by its last name: `count(p.n)` is ‹n›. */
-function filledIn(node: Node): string {
-  if (node.type === 'MemberExpression') {
-    const name = String((node['property'] as Node)['name']);
-    return ASKED.has(name) ? `‹${name}›` : '‹›';
-  }
-  if (node.type === 'CallExpression') {
-    const [first] = node['arguments'] as readonly Node[];
-    return first ? filledIn(first) : '‹›';
-  }
-  return '‹›';
-}
-
-const tongueOf = (name: string): Tongue | undefined =>
-  name === 'hi' ? 'hi' : name === 'hi-Latn' || name === 'hi-latn' ? 'hi-Latn' : undefined;
-
-/** Every text of a file that is in one of the two languages: by the name of the file or of the field. */
-function said(code: string, file: string): [Tongue, string][] {
-  const { program } = parseSync(file, code, { lang: file.endsWith('x') ? 'tsx' : 'ts' });
-  const found: [Tongue, string][] = [];
-  const visit = (value: unknown, tongue: Tongue | undefined): void => {
-    if (Array.isArray(value)) return value.forEach((one) => visit(one, tongue));
-    if (typeof value !== 'object' || value === null) return;
-    const node = value as Node;
-    // Where a node stands, say.
-    const type = node.type ?? '';
-    if (/^(Import|Export(Named|All))Declaration$/.test(type) && node['source']) return;
-    if (type === 'BinaryExpression' || type.startsWith('TS')) {
-      // Compared or a type: not said. A satisfied object is.
-      if (node['expression']) visit(node['expression'], tongue);
-      return;
-    }
-    if (type === 'SwitchCase') return visit(node['consequent'], tongue);
-    if (type === 'Property') {
-      const key = node['key'] as Node;
-      const name = String(key['name'] ?? key['value']);
-      return visit(node['value'], tongueOf(name) ?? tongue);
-    }
-    if (tongue && type === 'Literal' && typeof node['value'] === 'string') {
-      found.push([tongue, node['value']]);
-    }
-    if (type === 'TemplateLiteral') {
-      const filled = node['expressions'] as readonly Node[];
-      const quasis = node['quasis'] as readonly { readonly value: { readonly cooked: string } }[];
-      const text = quasis.map(({ value: { cooked } }, at) => {
-        const one = filled[at];
-        return one ? cooked + filledIn(one) : cooked;
-      });
-      if (tongue) found.push([tongue, text.join('')]);
-    }
-    Object.values(node).forEach((child) => visit(child, tongue));
-  };
-  const named = file.split(/[/.]/).map(tongueOf).find(Boolean);
-  visit(program.body, named);
-  return found;
-}
+const said = (code: string, file: string) =>
+  textsOf(code, file).filter((found): found is [Tongue, string] => found[0] !== 'en');
 
 const faults = (tongue: Tongue, text: string): string[] =>
   RULES.filter((rule) => rule.tongue === tongue && rule.wrong.test(text))
     .filter(() => !ALLOWED.some(([allowed]) => allowed.test(text)))
     .map(({ why }) => `${text}  →  ${why}`);
 
-const SOURCES = join(import.meta.dirname, '../../src');
-const files = readdirSync(SOURCES, { recursive: true, encoding: 'utf8' })
-  .filter((file) => /\.tsx?$/.test(file))
-  .map((file) => [file, readFileSync(join(SOURCES, file), 'utf8')] as const)
-  .filter(([file, code]) => /hi-latn/.test(file) || /'hi-Latn'|[\u0900-\u097F]/u.test(code));
+const files = SOURCE_FILES.filter(
+  ([file, code]) => /hi-latn/.test(file) || /'hi-Latn'|[\u0900-\u097F]/u.test(code),
+);
 
 describe('Hindi and Hinglish', () => {
   test.each(RULES)('$tongue: “$planted” is found', ({ tongue, wrong, planted }) => {
