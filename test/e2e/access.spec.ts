@@ -116,7 +116,7 @@ test('free play and every panel are without a barrier, trap focus and give it ba
 test('focus that goes back up a long panel is never under its header', async ({ page }) => {
   await openRun(page, runOf('tunable'), 1_000_000);
   await openMenu({ page });
-  await rowOf({ page }, 'Tunable settings').click();
+  await rowOf({ page }, 'Quorum settings').click();
   await page.getByText('Stand-ins, repair and patience').click();
   const dialog = page.getByRole('dialog');
   const control = dialog.getByRole('button', { name: /A read asks.*One more/ });

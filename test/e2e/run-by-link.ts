@@ -86,8 +86,8 @@ async function offered(page: Page): Promise<Shared> {
   await page.getByRole('button', { name: 'Share' }).click();
   const address = page.getByRole('textbox', { name: 'Link' });
   await address.waitFor();
-  // By itself a link takes other futures along only while one is compared.
-  const others = page.getByRole('checkbox', { name: /other future/ });
+  // By itself a link takes other branchs along only while one is compared.
+  const others = page.getByRole('checkbox', { name: /other branch/ });
   if ((await others.count()) > 0) await others.check();
   const url = await address.inputValue();
   await page.keyboard.press('Escape');

@@ -77,7 +77,7 @@ it('the totals are the numbers that the page prints', async () => {
   expect([ratio('rule.write'), ratio('rule.read')]).toEqual(['1/5', '1/5']);
 
   house.theatre.app.actions.openPanel('measures');
-  const drawer = await screen.findByRole('dialog', { name: 'Numbers and charts' }, SOON);
+  const drawer = await screen.findByRole('dialog', { name: 'Metrics' }, SOON);
   for (const [place, { id }] of house.state().scenario.sites.entries()) {
     const { answered, closed } = house.state().slice.meters.byPlace[place]!;
     if (closed > 0) expect(ratio(`answered.${id}`)).toBe(`${answered}/${closed}`);

@@ -56,7 +56,7 @@ describe('the feed', () => {
   it('tells what happened, newest first, in sentences that name place and time', async () => {
     const house = await openHouse({ free: true });
     crisis(house);
-    const panel = await open(house, /^What happened/, 'What happened');
+    const panel = await open(house, /^Event log/, 'Event log');
     const told = lines(panel);
     const at = (part: string): number => told.findIndex((line) => line.includes(part));
     expect(at('Ravi is told: Paid, ₹300 left.')).toBeGreaterThanOrEqual(0);
@@ -70,7 +70,7 @@ describe('the feed', () => {
     const house = await openHouse({ free: true });
     crisis(house);
     const { run, branches, playhead } = house.state();
-    const panel = await open(house, /^What happened/, 'What happened');
+    const panel = await open(house, /^Event log/, 'Event log');
     const before = lines(panel);
     fireEvent.click(within(panel).getByRole('button', { name: /Cut: the Mahim causeway cable/ }));
     house.settle();
@@ -92,7 +92,7 @@ describe('the feed', () => {
   it('filters by kind and by place', async () => {
     const house = await openHouse({ free: true });
     crisis(house);
-    const panel = await open(house, /^What happened/, 'What happened');
+    const panel = await open(house, /^Event log/, 'Event log');
     const all = lines(panel).length;
     const votes = within(panel).getByRole('button', { name: 'Votes' });
     fireEvent.click(votes);
@@ -115,7 +115,7 @@ describe('the feed', () => {
   it('leaves map, bar and keys to the hands, goes on with the run, and is dropped when closed', async () => {
     const house = await openHouse({ free: true });
     house.settle();
-    const panel = await open(house, /^What happened/, 'What happened');
+    const panel = await open(house, /^Event log/, 'Event log');
     expect(panel.matches('[data-modeless]')).toBe(true);
     press('1');
     house.until(({ slice }) => slice.groups.length === 2);
@@ -132,7 +132,7 @@ describe('the feed', () => {
   it('holds its lines still under a pointer while the run plays, and says how many are newer', async () => {
     const house = await openHouse({ free: true });
     house.settle();
-    const panel = await open(house, /^What happened/, 'What happened');
+    const panel = await open(house, /^Event log/, 'Event log');
     fireEvent.pointerMove(within(panel).getByRole('list'), { pointerType: 'mouse' });
     const before = lines(panel);
     press('1');
@@ -161,7 +161,7 @@ describe('the inspector', () => {
   it('shows role, term and all logs side by side: the south lacks what the north committed', async () => {
     const house = await openHouse({ free: true });
     crisis(house);
-    const panel = await open(house, /Look inside a copy/, /^Inside/);
+    const panel = await open(house, /Replica inspector/, /^Inside/);
     fireEvent.click(within(panel).getByRole('button', { name: 'Nariman Point' }));
     house.settle();
     const logs = within(panel).getByRole('table', { name: 'All logs, side by side' });
@@ -183,7 +183,7 @@ describe('the inspector', () => {
     fireEvent.click(screen.getByRole('radio', { name: /^AP/ }));
     house.until(({ mode, rewinding }) => mode === 'ap' && !rewinding);
     crisis(house);
-    const panel = await open(house, /Look inside a copy/, /^Inside Nariman Point/);
+    const panel = await open(house, /Replica inspector/, /^Inside Nariman Point/);
     const versions = within(panel).getByRole('table', { name: 'Versions it keeps' });
     expect(versions).toHaveTextContent('wallet₹200Asha’s payment of ₹400');
     const notes = within(panel).getByRole('table', { name: 'Notes kept for absent copies' });
@@ -198,7 +198,7 @@ describe('the inspector', () => {
   it('shows nothing of the past run once another rule runs', async () => {
     const house = await openHouse({ free: true });
     house.settle();
-    const panel = await open(house, /Look inside a copy/, /^Inside/);
+    const panel = await open(house, /Replica inspector/, /^Inside/);
     expect(within(panel).getByRole('table', { name: /All logs/ })).toBeVisible();
     act(() => house.theatre.app.actions.setMode('ap'));
     house.until(({ mode, rewinding }) => mode === 'ap' && !rewinding);
@@ -212,7 +212,7 @@ describe('the model card', () => {
   it('prints the time-outs that are in force, and where each delay comes from', async () => {
     const house = await openHouse({ free: true });
     house.settle();
-    const card = await open(house, /What is really executed/, 'What is really executed');
+    const card = await open(house, /Model and limits/, 'Model and limits');
     const settings = within(card).getByRole('table', { name: /Time-outs/ });
     expect(settings).toHaveTextContent('150–300 ms');
     const delays = within(card).getByRole('table', { name: /Where each delay/ });
@@ -233,7 +233,7 @@ describe('the model card', () => {
     house.settle();
     act(() => house.theatre.app.actions.setMode('tunable'));
     house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
-    const card = await open(house, /What is really executed/, 'What is really executed');
+    const card = await open(house, /Model and limits/, 'Model and limits');
     expect(card).toHaveTextContent('Strict quorums');
     expect(card).not.toHaveTextContent('Sloppy quorums');
     const settings = within(card).getByRole('table', { name: /Time-outs/ });
@@ -258,7 +258,7 @@ describe('the model card', () => {
     press('q');
     answered(house, 1);
     const { interventions } = house.state().run;
-    const card = await open(house, /What is really executed/, 'What is really executed');
+    const card = await open(house, /Model and limits/, 'Model and limits');
     const table = (): HTMLElement =>
       within(card).getByRole('table', { name: /^Beside the originals/ });
     const heads = (): string[] =>
@@ -306,7 +306,7 @@ describe('the model card', () => {
     ];
     act(() => actions.tune(set));
     house.until(({ scenario }) => scenario.services['main']?.raft?.reads === 'follower');
-    const card = await open(house, /What is really executed/, 'What is really executed');
+    const card = await open(house, /Model and limits/, 'Model and limits');
     expect(card).toHaveTextContent('keeps them: “Silence before an election; heartbeat”.');
     fireEvent.click(within(card).getByRole('button', { name: 'Ours again' }));
     house.until(({ scenario }) => scenario.services['main']?.raft?.reads === undefined);
@@ -316,7 +316,7 @@ describe('the model card', () => {
   it('offers no other numbers while the opening plays', async () => {
     const house = await openHouse();
     act(() => house.theatre.app.actions.openPanel('model'));
-    const card = await screen.findByRole('dialog', { name: 'What is really executed' }, SOON);
+    const card = await screen.findByRole('dialog', { name: 'Model and limits' }, SOON);
     expect(within(card).getByRole('table', { name: /^Beside the originals/ })).toBeVisible();
     expect(within(card).queryByRole('button', { name: 'As shipped' })).toBeNull();
   });

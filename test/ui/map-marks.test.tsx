@@ -185,8 +185,14 @@ test('a queue is drawn with its measured length', async () => {
 });
 
 test.each([
-  [{ settings: [crowd(12)] }, 'Signs show the phones’ wallet. The dashboard judges all 7 wallets.'],
-  [{ scenario: 'mumbai-island-cut' }, 'Signs show one wallet. The dashboard judges all 5 wallets.'],
+  [
+    { settings: [crowd(12)] },
+    'The map shows the phones’ wallet. The dashboard judges all 7 wallets.',
+  ],
+  [
+    { scenario: 'mumbai-island-cut' },
+    'The map shows one wallet. The dashboard judges all 5 wallets.',
+  ],
   [{}, undefined],
 ])('signs say when they show less than is judged: %j', async (run, note) => {
   await show(appAt('cp', run, 0));

@@ -42,14 +42,14 @@ it('leads back from each panel to the one it was opened from, and to its row the
   const house = await openHouse({ free: true });
   weaveOf(house.theatre.app, openLoom().open, () => 0);
   openMenu(house);
-  press(/^What happened/);
-  const panel = await screen.findByRole('dialog', { name: 'What happened' }, SOON);
+  press(/^Event log/);
+  const panel = await screen.findByRole('dialog', { name: 'Event log' }, SOON);
   // Another view is no step away.
   fireEvent.click(within(panel).getByRole('button', { name: 'Who told whom' }));
   await within(panel).findByRole('group', { name: 'What is shown' }, SOON);
   press('Back');
   expect(screen.getByRole('dialog', { name: 'More' })).toBeVisible();
-  expect(screen.getByRole('button', { name: /^What happened/ })).toHaveFocus();
+  expect(screen.getByRole('button', { name: /^Event log/ })).toHaveFocus();
   expect(screen.queryByRole('button', { name: 'Back' })).toBeNull();
 });
 

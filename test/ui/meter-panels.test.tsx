@@ -46,7 +46,7 @@ const agrees = (house: House): void => {
 
 async function openNumbers(house: House): Promise<HTMLElement> {
   act(() => house.theatre.app.actions.openPanel('measures'));
-  const drawer = await screen.findByRole('dialog', { name: 'Numbers and charts' }, SOON);
+  const drawer = await screen.findByRole('dialog', { name: 'Metrics' }, SOON);
   house.settle();
   return drawer;
 }
@@ -103,7 +103,7 @@ describe('freshness', () => {
     const checks = screen.getByRole('dialog', { name: 'The operations behind it' });
     expect(rowsOf(checks)).toHaveLength(3);
     fireEvent.click(within(checks).getByRole('button', { name: 'Back' }));
-    const again = await screen.findByRole('dialog', { name: 'Numbers and charts' }, SOON);
+    const again = await screen.findByRole('dialog', { name: 'Metrics' }, SOON);
     fireEvent.click(within(again).getByRole('button', { name: /^Since the copies agreed/ }));
     const blamed = screen.getByRole('dialog', { name: 'The operations behind it' });
     expect(rowsOf(blamed)).toEqual([expect.stringContaining('Ashacheck')]);
@@ -135,7 +135,7 @@ describe('every count opens the operations behind it', () => {
     const behind = screen.getByRole('dialog', { name: 'The operations behind it' });
     expect(rowsOf(behind)).toEqual([expect.stringContaining('Ravipay ₹300')]);
     fireEvent.click(within(behind).getByRole('button', { name: 'Back' }));
-    const again = await screen.findByRole('dialog', { name: 'Numbers and charts' }, SOON);
+    const again = await screen.findByRole('dialog', { name: 'Metrics' }, SOON);
     fireEvent.click(
       within(again).getAllByRole('button', { name: '1 of 2 answered: not each time' })[0]!,
     );
@@ -244,7 +244,7 @@ describe('numbers and charts', () => {
     fireEvent.click(
       within(phone).getByRole('button', { name: 'A session guarantee was violated' }),
     );
-    const drawer = await screen.findByRole('dialog', { name: 'Promises kept and broken' }, SOON);
+    const drawer = await screen.findByRole('dialog', { name: 'Consistency models' }, SOON);
     expect(
       screen.queryAllByRole('button', { name: 'A session guarantee was violated' }),
     ).toHaveLength(1);
@@ -285,7 +285,7 @@ describe('numbers and charts', () => {
     actions.openFile(JSON.stringify(runOf({ mode: 'ap', settings })));
     house.until(({ run }) => run.settings.length === 1);
     act(() => actions.openPanel('measures'));
-    const drawer = await screen.findByRole('dialog', { name: 'Numbers and charts' }, SOON);
+    const drawer = await screen.findByRole('dialog', { name: 'Metrics' }, SOON);
     actions.setSpeed(1);
     actions.play(true);
     house.until(({ slice }) => slice.operations.length > 2500);

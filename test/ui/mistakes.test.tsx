@@ -1,4 +1,4 @@
-/** Broken on purpose: the list, the striped frame, the way back, and where none may ever be. */
+/** Injected bugs: the list, the striped frame, the way back, and where none may ever be. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
 import { BUGS, builtIn } from '../../src/engine/index.ts';
@@ -21,7 +21,7 @@ const OLDER_WINS = says.list['lww-keeps-older'].name;
 async function openMistakes(house: House): Promise<HTMLElement> {
   house.settle();
   openMenu(house);
-  fireEvent.click(screen.getByRole('button', { name: /^Broken on purpose/ }));
+  fireEvent.click(screen.getByRole('button', { name: /^Injected bugs/ }));
   return screen.findByRole('dialog', { name: says.title }, PATIENTLY);
 }
 const mistake = (panel: HTMLElement, name: string): HTMLElement =>

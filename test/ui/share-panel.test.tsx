@@ -112,7 +112,7 @@ it('above a locked run stand its title and the way to a copy of one’s own', as
   expect(document.querySelector('.caption')).toHaveTextContent(
     /^Every replica can reach every other\.$/,
   );
-  fireEvent.click(within(lent).getByRole('button', { name: 'Compare the rules' }));
+  fireEvent.click(within(lent).getByRole('button', { name: 'Compare the modes' }));
   house.until(({ lanes }) => lanes.length > 0);
   actions.compare([]);
   house.until(({ lanes }) => lanes.length === 0);
@@ -148,7 +148,7 @@ it('shows a code to a class, and says when phones may fail to read it', async ()
   expect(dense).toHaveTextContent(/^This link has [\d,]+ characters\. Some phones may fail/);
 });
 
-it('takes other futures along by itself only while one of them is being compared', async () => {
+it('takes other branchs along by itself only while one of them is being compared', async () => {
   const house = await playing();
   const { actions } = house.theatre.app;
   actions.cut(ISLAND);
@@ -160,7 +160,7 @@ it('takes other futures along by itself only while one of them is being compared
   const [left] = house.state().branches;
   actions.travel({ kind: 'name', branch: left!.id, name: 'Tried' });
   house.settle();
-  const tick = () => screen.getByRole('checkbox', { name: 'With the other future' });
+  const tick = () => screen.getByRole('checkbox', { name: 'With the other branch' });
 
   fireEvent.click(shareButton());
   expect(tick()).not.toBeChecked();

@@ -38,8 +38,8 @@ async function opened(): Promise<Opened> {
   const loom = openLoom();
   weaveOf(house.theatre.app, loom.open, () => 0);
   openMenu(house);
-  fireEvent.click(screen.getByRole('button', { name: /^What happened/ }));
-  const panel = await screen.findByRole('dialog', { name: 'What happened' }, SOON);
+  fireEvent.click(screen.getByRole('button', { name: /^Event log/ }));
+  const panel = await screen.findByRole('dialog', { name: 'Event log' }, SOON);
   fireEvent.click(within(panel).getByRole('button', { name: 'Who told whom' }));
   await within(panel).findByRole('slider', {}, SOON);
   await woven();
@@ -195,7 +195,7 @@ describe('the space-time diagram', () => {
     weaveOf(house.theatre.app, openLoom().open, () => 0);
     act(() => house.theatre.app.actions.openPanel('why'));
     fireEvent.click(await screen.findByRole('button', { name: /^Who told whom/ }, SOON));
-    const panel = await screen.findByRole('dialog', { name: 'What happened' }, SOON);
+    const panel = await screen.findByRole('dialog', { name: 'Event log' }, SOON);
     await within(panel).findByRole('slider', {}, SOON);
     await woven();
     expect(scrolled).not.toHaveBeenCalled();

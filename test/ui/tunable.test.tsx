@@ -59,7 +59,7 @@ describe('the panel', () => {
     const house = await openHouse({ free: true });
     house.settle();
     openMenu(house);
-    click(/^Tunable settings/);
+    click(/^Quorum settings/);
     const dialog = await screen.findByRole('dialog', { name: 'Tunable' }, PATIENTLY);
     expect(dialog).toHaveTextContent('On now: “Refuse rather than be wrong”.');
     click('A write waits for: How many copies: One more');
@@ -250,7 +250,7 @@ describe('the run', () => {
       'only-checks',
     ]);
     openMenu(house);
-    click(/^Tunable settings/);
+    click(/^Quorum settings/);
     const dialog = await screen.findByRole('dialog', { name: 'Tunable' }, PATIENTLY);
     expect(dialog).toHaveTextContent('This service’s own. The rule would say: QUORUM.');
   });

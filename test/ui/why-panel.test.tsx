@@ -120,7 +120,7 @@ describe('see why', () => {
     house.settle();
     click(/^See why/);
     expect(screen.getByRole('dialog', { name: 'See why' })).toHaveTextContent(
-      'Asha’s ₹400 was confirmed; after the repair no copy remembers it. The newest clock wins, the other is thrown away. ' +
+      'Asha’s ₹400 was confirmed; after the repair no replica has it. The newest clock wins, the other is thrown away. ' +
         'Who lost the ₹400? Not Asha: in the end the wallet was not charged.',
     );
   });

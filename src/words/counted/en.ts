@@ -29,9 +29,9 @@ export interface Share {
 export function ofCopies(copies: string, where: Where, each?: 'each'): string {
   if (where === 'anywhere') return copies;
   if (where === 'own-region') return `${copies} in its own region`;
-  return each ? `${copies} in every region` : `${copies}, most of every region`;
+  return each ? `${copies} in every region` : `${copies}, a majority in every region`;
 }
 
-const SHORT_WHERE = { anywhere: '', 'own-region': ' at home', 'every-region': ' in each' } as const;
+const SHORT_WHERE = { anywhere: '', 'own-region': ' locally', 'every-region': ' in each' } as const;
 export const shareOf = ({ need, of, where }: Share): string =>
   `${need} of ${of}${SHORT_WHERE[where]}`;

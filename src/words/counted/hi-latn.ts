@@ -10,7 +10,7 @@ export const cablesCut = (n: number): string =>
 export function ofCopies(copies: string, where: Where): string {
   if (where === 'anywhere') return copies;
   return where === 'own-region'
-    ? `apne region ki ${copies}`
+    ? `apne region ke ${copies}`
     : `har region ki majority, yaani ${copies}`;
 }
 
@@ -27,8 +27,8 @@ export function seconds(micros: number, short?: 'sec'): string {
 /** An English noun, which takes its plural from 2 on: "1 payment", "2 payments". */
 export const plural = (n: number, one: string, many = `${one}s`): string =>
   `${count(n)} ${n === 1 ? one : many}`;
-export const copiesOf = (n: number): string => plural(n, 'copy', 'copies');
+export const copiesOf = (n: number): string => plural(n, 'replica');
 
-const WHOSE = { anywhere: '', 'own-region': 'apne region ki ', 'every-region': 'har region ki ' };
+const WHOSE = { anywhere: '', 'own-region': 'apne region ke ', 'every-region': 'har region ke ' };
 export const shareOf = ({ need, of, where }: Share): string =>
   `${WHOSE[where]}${of} mein se ${need}`;

@@ -9,7 +9,7 @@ export const cablesCut = (n: number): string =>
 
 export function ofCopies(copies: string, where: Where): string {
   if (where === 'anywhere') return copies;
-  return where === 'own-region' ? `अपने रीजन की ${copies}` : `हर रीजन की मेजॉरिटी, यानी ${copies}`;
+  return where === 'own-region' ? `अपने रीजन के ${copies}` : `हर रीजन की मेजॉरिटी, यानी ${copies}`;
 }
 
 /** "साउथ बाक़ी से अलग है।", with हैं for several. */
@@ -19,5 +19,5 @@ export const isApart = (cut: string): string =>
 /** Whole seconds for ages that tick, said in full. */
 export const seconds = (micros: number): string => `${Math.floor(micros / 1_000_000)}\u00a0सेकंड`;
 
-const WHOSE = { anywhere: '', 'own-region': 'अपने रीजन की ', 'every-region': 'हर रीजन की ' };
+const WHOSE = { anywhere: '', 'own-region': 'अपने रीजन के ', 'every-region': 'हर रीजन के ' };
 export const shareOf = ({ need, of, where }: Share): string => `${WHOSE[where]}${of} में से ${need}`;

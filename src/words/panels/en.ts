@@ -26,21 +26,21 @@ const written = (it: KeptEn) => ({
     title: 'About this run',
     /** A mistake was switched on in the scenario, by these names. */
     broken: (p: { bugs: readonly string[] }) =>
-      `Broken on purpose: ${p.bugs.join(', ')}. A sound one does not do this.`,
+      `Injected bugs: ${p.bugs.join(', ')}. A correct system does not do this.`,
     real: (p: { system: string }) =>
       `No film: a ${p.system} cluster runs in this page, message by message. Every number is measured from it.`,
-    chosen: 'Chosen by hand',
+    chosen: 'Chosen by us',
     seed: 'Seed',
-    rule: 'Rule',
+    rule: 'Mode',
     hash: (p: { at: number }) => `Hash at ${exactSeconds(p.at)}\u00a0s`,
     hashMeans: (p: { at: number }) =>
       `On the command line “simulate” prints the same with --until ${exactSeconds(p.at)}s.`,
     revision: 'Engine revision',
-    replicas: 'Copies',
+    replicas: 'Replicas',
     start: (p: { amount: number }) =>
       it === money ? `The wallet starts with ${it.sum(p.amount)}.` : it.began(p.amount),
     timeline: 'What the scenario itself does',
-    acts: 'What hands did, in order',
+    acts: 'Interventions, in order',
     noActs: 'Nothing yet.',
     act: {
       cut: (p: { at: number; what: string }) => `${moment(p.at)}: cut ${p.what}`,
@@ -56,11 +56,11 @@ const written = (it: KeptEn) => ({
         `${moment(p.at)}: ${p.who} ${it.did('write', p.amount)}`,
     },
     pinned:
-      'The opening’s seed is picked so that the leader sits in the north. Its delays and time-outs are drawn from it; the amounts and the scripted taps are ours.',
-    drawn: 'Delays and time-outs are drawn from the seed.',
+      'The opening’s seed is picked so that the leader sits in the north. Its delays and timeouts are drawn from it; the amounts and the scripted taps are ours.',
+    drawn: 'Delays and timeouts are drawn from the seed.',
     another: 'Another seed',
     notice: 'Licences and credits',
-    same: 'The same seed and the same hands give the same hash on every machine.',
+    same: 'The same seed and the same interventions give the same hash on every machine.',
   },
   /** A link or a file in place of the run. */
   system: {
@@ -68,7 +68,7 @@ const written = (it: KeptEn) => ({
     open: 'Open',
     file: 'Open a scenario or a run as a file',
     fileMeans: 'A JSON file, as the command “simulate” reads it. It never leaves this device.',
-    stays: 'What runs now stays until the new one is sound.',
+    stays: 'What runs now stays until the new one has been read without errors.',
   },
   /** Shown to a room. */
   room: {
@@ -81,7 +81,7 @@ const written = (it: KeptEn) => ({
       enter: 'the glowing button',
       cuts: (p: { clauses: string }) => `cut: ${p.clauses}`,
       zero: 'repair all',
-      m: 'change the rule',
+      m: 'change the mode',
       pay: `${it.crowd} from the first / second phone`,
       undo: 'undo',
       redo: 'redo',
@@ -93,7 +93,7 @@ const written = (it: KeptEn) => ({
       zoom: 'map closer / farther',
       pan: 'move a closer map; with the mouse: Shift and drag',
       whole: 'the whole map',
-      escape: 'close, or give up a stroke',
+      escape: 'close, or cancel a drag',
     },
     clicker: 'Clicker, when shown to a room',
     clicks: {

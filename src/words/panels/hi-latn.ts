@@ -23,22 +23,21 @@ const written = (it: KeptHi): PanelMessages => ({
   },
   about: {
     title: 'Is run ke baare mein',
-    broken: (p) =>
-      `Jaan-boojhkar kharab kiya hua: ${p.bugs.join(', ')}. Sahi system aisa nahi karta.`,
+    broken: (p) => `Injected bugs: ${p.bugs.join(', ')}. Sahi system aisa nahi karta.`,
     real: (p) =>
       `Yeh recording nahi hai: is page mein ${p.system} cluster chal raha hai, ek-ek message. Har number wahin se naapa gaya hai.`,
     chosen: 'Jo humne chuna',
     seed: 'Seed',
-    rule: 'Rule',
+    rule: 'Mode',
     hash: (p) => `${exactSeconds(p.at)}\u00a0s par hash`,
     hashMeans: (p) =>
       `Command line par “simulate” --until ${exactSeconds(p.at)}s ke saath yahi hash deta hai.`,
     revision: 'Engine revision',
-    replicas: 'Copies',
+    replicas: 'Replicas',
     start: (p) =>
       it === money ? `Wallet ${it.sum(p.amount)} se shuru hota hai.` : it.began(p.amount),
     timeline: 'Scenario khud kya karta hai',
-    acts: 'Kya-kya kiya gaya, order se',
+    acts: 'Interventions, order se',
     noActs: 'Abhi kuch nahi.',
     act: {
       cut: (p) => `${moment(p.at)}: Cut: ${p.what}`,
@@ -54,11 +53,11 @@ const written = (it: KeptHi): PanelMessages => ({
         `${moment(p.at)}: ${p.who} ka ${it === money ? `${it.sum(p.amount)} write` : it.deed('write', p.amount)}`,
     },
     pinned:
-      'Opening ka seed aise chuna hai ki leader north mein ho. Delays aur time-outs usi se nikalte hain; amounts aur scripted taps hamare hain.',
-    drawn: 'Delays aur time-outs seed se nikalte hain.',
+      'Opening ka seed aise chuna hai ki leader north mein ho. Delays aur timeouts usi se nikalte hain; amounts aur scripted taps hamare hain.',
+    drawn: 'Delays aur timeouts seed se nikalte hain.',
     another: 'Doosra seed',
     notice: 'Licence aur credits',
-    same: 'Wahi seed, wahi taps: har machine par wahi hash.',
+    same: 'Wahi seed, wahi interventions: har machine par wahi hash.',
   },
   /** A link or a file in place of the run. */
   system: {
@@ -78,7 +77,7 @@ const written = (it: KeptHi): PanelMessages => ({
       enter: 'chamakta button',
       cuts: (p) => `kaatiye: ${p.clauses}`,
       zero: 'sab repair',
-      m: 'rule badaliye',
+      m: 'mode badaliye',
       pay: `pehle / doosre phone se ${it.act}`,
       undo: 'undo',
       redo: 'redo',

@@ -6,19 +6,19 @@ type Mode = keyof ReturnType<typeof rulesIn>;
 
 export const BEGINS: Readonly<Record<Mode, Readonly<Record<WordsLanguage, string>>>> = {
   cp: {
-    en: 'A majority first puts together what its copies have: the newest clock wins. What others had confirmed waits until they are back.',
+    en: 'A majority first puts together what its replicas have: last write wins. What others had confirmed waits until they are back.',
     'hi-Latn':
-      'Pehle majority ki copies aapas mein hisaab milati hain: ghadi ke hisaab se naya jeetta hai. Baaki copies ne jo confirm kiya tha, woh unke lautne tak rukta hai.',
-    hi: 'पहले मेजॉरिटी की कॉपियाँ आपस में हिसाब मिलाती हैं: घड़ी के हिसाब से नया जीतता है। बाक़ी कॉपियों ने जो कन्फ़र्म किया था, वह उनके लौटने तक रुकता है।',
+      'Pehle majority ke replicas apna data milate hain: last write wins. Baaki replicas ne jo confirm kiya tha, woh unke lautne tak rukta hai.',
+    hi: 'पहले मेजॉरिटी के replica अपना डेटा मिलाते हैं: last write wins। बाक़ी replica ने जो कन्फ़र्म किया था, वह उनके लौटने तक रुकता है।',
   },
   ap: {
-    en: 'Every copy answers at once, from what it has.',
-    'hi-Latn': 'Har copy turant wahi batayegi jo uske paas hai.',
-    hi: 'हर कॉपी तुरंत वही बताएगी जो उसके पास है।',
+    en: 'Every replica answers at once, from what it has.',
+    'hi-Latn': 'Har replica turant wahi batayega jo uske paas hai.',
+    hi: 'हर replica तुरंत वही बताएगा जो उसके पास है।',
   },
   tunable: {
-    en: 'As many copies answer as your numbers ask for.',
-    'hi-Latn': 'Utni copies jawab dengi jitni aapke numbers maangte hain.',
-    hi: 'उतनी कॉपियाँ जवाब देंगी जितनी आपके नंबर माँगते हैं।',
+    en: 'A read waits for R replicas, a write for W.',
+    'hi-Latn': 'Read R replicas ka wait karega, write W ka.',
+    hi: 'Read, R replica का इंतज़ार करेगा और write, W का।',
   },
 };

@@ -13,7 +13,7 @@ const written = (it: KeptHi): RoomMessages => ({
     pay: (p) =>
       `Ab ${p.who} ka ${it === money ? `${it.sum(p.amount)} ka payment` : it.deed('pay', p.amount)}.`,
     look: (p) => `Ab ${p.who} ka sawaal.`,
-    rule: (p) => `Ab wahi taps, rule “${p.rule}”.`,
+    rule: (p) => `Ab wahi taps, mode “${p.rule}”.`,
     try: (p) => `Ab: ${p.title}.`,
     system: (p) => `Ab: ${p.name}. ${p.about}`,
     repair: 'Ab sab kuch repair.',

@@ -12,7 +12,7 @@ const written = (it: KeptHi): RoomMessages => ({
     cut: (p) => `अब कट: ${p.cut}।`,
     pay: (p) => `अब ${p.who} का ${it.deed('pay', p.amount)}।`,
     look: (p) => `अब ${p.who} का सवाल।`,
-    rule: (p) => `अब वही टैप, नियम “${p.rule}”।`,
+    rule: (p) => `अब वही टैप, mode “${p.rule}”।`,
     try: (p) => `अब: ${p.title}।`,
     system: (p) => `अब: ${p.name}। ${p.about}`,
     repair: 'अब सब कुछ रिपेयर।',

@@ -18,11 +18,11 @@ const written = (it: KeptEn) => ({
   lock: { none: 'do anything', play: 'only play and compare' },
   language: 'In my language',
   branches: (p: { n: number }) =>
-    p.n === 1 ? 'With the other future' : `With the ${count(p.n)} other futures`,
+    p.n === 1 ? 'With the other branch' : `With the ${count(p.n)} other branches`,
   leftOut: (p: { n: number }) =>
     p.n === 1
-      ? 'The oldest future does not fit into a link and stays here.'
-      : `The ${count(p.n)} oldest futures do not fit into a link and stay here.`,
+      ? 'The oldest branch does not fit into a link and stays here.'
+      : `The ${count(p.n)} oldest branches do not fit into a link and stay here.`,
   link: 'Link',
   length: (p: { length: number }) => `${count(p.length)} characters`,
   copy: 'Copy the link',
@@ -31,7 +31,7 @@ const written = (it: KeptEn) => ({
   send: 'Send …',
   sendFailed: 'The browser did not let us send it. The link is selected: copy it instead.',
   tooLarge:
-    'This run is too large for a link. Send it as a file: whoever opens it under “Change the system” sees the same run.',
+    'This run is too large for a link. Send it as a file: whoever opens it under “Open a link or a file” sees the same run.',
 
   /** Beside a link or a QR code: who can open it. */
   reach: {
@@ -69,7 +69,7 @@ const written = (it: KeptEn) => ({
     svg: 'Save as SVG',
     numbers: 'The numbers',
     numbersMean: (p: { at: number }) =>
-      `Everything the meters count, up to ${moment(p.at)}, as CSV for any spreadsheet.`,
+      `All metrics, up to ${moment(p.at)}, as CSV for any spreadsheet.`,
     totals: 'Save the totals',
     bySecond: 'Save second by second',
     /** Heading of the column that says whose a row is, where there are several. */
@@ -77,9 +77,9 @@ const written = (it: KeptEn) => ({
     answeredAt: (p: { place: string }) => `${p.place}: answered`,
     askedAt: (p: { place: string }) => `${p.place}: asked`,
     run: 'The run',
-    runMeans: 'Opens here under “Change the system”, and on the command line.',
+    runMeans: 'Opens here under “Open a link or a file”, and on the command line.',
     file: 'Save the run as a file',
-    history: 'What everybody asked and was told',
+    history: 'The history: every request and its answer',
     historyMeans: 'To be checked here, or by other tools.',
     openHistory: 'To the histories',
     failed: 'The browser could not make this file.',
@@ -101,13 +101,13 @@ const written = (it: KeptEn) => ({
       const all = [
         copies,
         ...(p.payments > 0 ? [payments] : []),
-        ...(p.cut ? ['a cut network'] : []),
+        ...(p.cut ? ['a network partition'] : []),
       ];
       return `${list(all, 'and')}: watch who is told what.`;
     },
     play: 'Play from the start',
     watch: 'To play and compare',
-    compare: 'Compare the rules',
+    compare: 'Compare the modes',
     own: 'Make my own copy',
     whole: 'Open the whole page',
     /** Other defaults than ours: the way to what they are. */

@@ -19,12 +19,11 @@ const written = (it: KeptHi): ShareMessages => ({
   may: 'Jo bhi khole, woh',
   lock: { none: 'sab kuch kar sake', play: 'sirf chalaye aur compare kare' },
   language: 'Meri bhasha mein',
-  branches: (p) =>
-    p.n === 1 ? 'Doosri timeline ke saath' : `Baaki ${count(p.n)} timelines ke saath`,
+  branches: (p) => (p.n === 1 ? 'Doosri branch ke saath' : `Baaki ${count(p.n)} branches ke saath`),
   leftOut: (p) =>
     p.n === 1
-      ? 'Sabse purani timeline link mein nahi aati, woh yahin rahegi.'
-      : `Sabse purani ${count(p.n)} timelines link mein nahi aati, woh yahin rahengi.`,
+      ? 'Sabse purani branch link mein nahi aati, woh yahin rahegi.'
+      : `Sabse purani ${count(p.n)} branches link mein nahi aati, woh yahin rahengi.`,
   link: 'Link',
   length: (p) => `${count(p.length)} characters`,
   copy: 'Link copy kijiye',
@@ -33,7 +32,7 @@ const written = (it: KeptHi): ShareMessages => ({
   send: 'Bhejiye …',
   sendFailed: 'Browser ne bhejne nahi diya. Link select ho gaya hai, copy karke bhejiye.',
   tooLarge:
-    'Yeh run link ke liye bahut bada hai. File ke roop mein bhejiye: jo “System badaliye” mein kholega, usko yahi run dikhega.',
+    'Yeh run link ke liye bahut bada hai. File ke roop mein bhejiye: jo “Link ya file kholiye” mein kholega, usko yahi run dikhega.',
 
   reach: {
     network: (p) => `Is computer wale network par khulega, ${p.address} par.`,
@@ -69,16 +68,16 @@ const written = (it: KeptHi): ShareMessages => ({
     svg: 'SVG save kijiye',
     numbers: 'Saare numbers',
     numbersMean: (p) =>
-      `${moment(p.at)} tak meter jo bhi ginte hain, kisi bhi spreadsheet ke liye, CSV mein.`,
+      `${moment(p.at)} tak ke saare metrics, kisi bhi spreadsheet ke liye, CSV mein.`,
     totals: 'Kul numbers save kijiye',
     bySecond: 'Har second ke save kijiye',
     system: 'System',
     answeredAt: (p) => `${p.place}: jawab mile`,
     askedAt: (p) => `${p.place}: poocha gaya`,
     run: 'Run',
-    runMeans: 'Yahan “System badaliye” mein khulta hai, aur command line par bhi.',
+    runMeans: 'Yahan “Link ya file kholiye” mein khulta hai, aur command line par bhi.',
     file: 'Run ki file save kijiye',
-    history: 'Kisne kya poocha, kya jawab mila',
+    history: 'History: har request aur uska jawab',
     historyMeans: 'Yahan jaanchne ke liye, ya doosre tools ke liye.',
     openHistory: 'Histories par jaiye',
     failed: 'Browser yeh file nahi bana paya.',
@@ -96,13 +95,13 @@ const written = (it: KeptHi): ShareMessages => ({
       const all = [
         (p.services ?? 1) > 1 ? 'Kai services' : `Ek database ke ${count(p.copies)} replicas`,
         ...payments,
-        ...(p.cut ? ['kata network'] : []),
+        ...(p.cut ? ['network partition'] : []),
       ];
       return `${list(all, 'aur')}: dekhiye, kisko kya jawab mila.`;
     },
     play: 'Shuru se chalaiye',
     watch: 'Chalane aur compare karne ke liye',
-    compare: 'Rules compare kijiye',
+    compare: 'Modes compare kijiye',
     own: 'Apni copy banaiye',
     whole: 'Poora page kholiye',
     asShipped: 'Asli systems ke numbers on hain',

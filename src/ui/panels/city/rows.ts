@@ -11,9 +11,9 @@ export const rows = {
       },
       'hi-Latn': {
         title: 'Service time aur overload',
-        means: 'Dheemi replicas, queues aur mana hui requests',
+        means: 'Dheeme replicas, queues aur mana hui requests',
       },
-      hi: { title: 'Service time और overload', means: 'धीमी replicas, लाइनें और मना हुई रिक्वेस्ट' },
+      hi: { title: 'Service time और overload', means: 'धीमे replica, queue और मना हुई रिक्वेस्ट' },
     },
   },
 } satisfies Rows;

@@ -6,16 +6,16 @@ export const rows = {
     free: true,
     label: {
       en: {
-        title: 'What happened',
-        means: 'Every vote, copy, answer and fault; who told whom, and why',
+        title: 'Event log',
+        means: 'Every vote, write, answer and fault; also as a space-time diagram',
       },
       'hi-Latn': {
-        title: 'Kya-kya hua',
-        means: 'Har vote, copy, jawab aur gadbadi; kisne kisko bataya, aur kyun',
+        title: 'Event log',
+        means: 'Har vote, write, jawab aur fault; space-time diagram mein bhi',
       },
       hi: {
-        title: 'क्या-क्या हुआ',
-        means: 'हर वोट, कॉपी, जवाब और गड़बड़ी; किसने किसको बताया, और क्यों',
+        title: 'Event log',
+        means: 'हर वोट, write, जवाब और गड़बड़ी; space-time diagram में भी',
       },
     },
   },

@@ -10,12 +10,15 @@ export const rows = {
       if (host !== undefined) actions.inspect(host);
     },
     label: {
-      en: { title: 'Look inside a copy', means: 'Its log, versions and notes, as they are now' },
-      'hi-Latn': {
-        title: 'Copy ke andar dekhiye',
-        means: 'Iske logs, versions aur parchiyan, jaise abhi hain',
+      en: {
+        title: 'Replica inspector',
+        means: 'A replica’s log, versions and hints, as they are now',
       },
-      hi: { title: 'कॉपी के अंदर देखिए', means: 'इसका लॉग, वर्शन और पर्चियाँ, जैसे अभी हैं' },
+      'hi-Latn': {
+        title: 'Replica inspector',
+        means: 'Kisi replica ka Raft log, versions aur hints, jaise abhi hain',
+      },
+      hi: { title: 'Replica inspector', means: 'किसी replica का log, वर्ज़न और hints, जैसे अभी हैं' },
     },
   },
 } satisfies Rows;

@@ -23,14 +23,14 @@ export const rows = {
     place: 'look',
     label: {
       en: {
-        title: 'Promises kept and broken',
-        means: 'All that consistency can mean, from the strongest to the weakest',
+        title: 'Consistency models',
+        means: 'Which hold in this run, from linearizable to eventual',
       },
       'hi-Latn': {
-        title: 'Vaade: nibhe aur toote',
-        means: 'Consistency ke saare vaade, sabse pakke se sabse halke tak',
+        title: 'Consistency models',
+        means: 'Is run mein kaun-se nibhe, linearizable se eventual tak',
       },
-      hi: { title: 'वादे: निभे और टूटे', means: 'कंसिस्टेंसी के सारे वादे, सबसे पक्के से सबसे हल्के तक' },
+      hi: { title: 'Consistency models', means: 'इस रन में कौन-से निभे, linearizable से eventual तक' },
     },
   },
 } satisfies Rows;

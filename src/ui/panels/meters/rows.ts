@@ -6,14 +6,14 @@ export const rows = {
     free: true,
     label: {
       en: {
-        title: 'Numbers and charts',
-        means: 'Waiting times, old answers, lost payments',
+        title: 'Metrics',
+        means: 'Latency, stale reads, lost writes, messages',
       },
       'hi-Latn': {
-        title: 'Numbers aur charts',
-        means: 'Kitna intezaar, purane jawab, khoye payments',
+        title: 'Metrics',
+        means: 'Latency, stale reads, lost writes aur messages',
       },
-      hi: { title: 'नंबर और चार्ट', means: 'कितना इंतज़ार, पुराने जवाब, खोए पेमेंट' },
+      hi: { title: 'Metrics', means: 'Latency, stale reads, lost writes और मैसेज' },
     },
   },
 } satisfies Rows;

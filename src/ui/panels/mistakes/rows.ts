@@ -6,16 +6,16 @@ export const rows = {
     free: true,
     label: {
       en: {
-        title: 'Broken on purpose',
-        means: 'Run the protocol with a mistake that real teams have made',
+        title: 'Injected bugs',
+        means: 'Run the protocol with a bug that real teams have shipped',
       },
       'hi-Latn': {
-        title: 'Jaan-boojhkar kharab',
-        means: 'Protocol ko ek aisi galti ke saath chalaiye jo asli teams se hui hai',
+        title: 'Injected bugs',
+        means: 'Protocol ko aise bug ke saath chalaiye jo asli systems mein mila hai',
       },
       hi: {
-        title: 'जान-बूझकर ख़राब',
-        means: 'प्रोटोकॉल को एक ऐसी ग़लती के साथ चलाइए जो असली टीमों से हुई है',
+        title: 'Injected bugs',
+        means: 'प्रोटोकॉल को ऐसे बग के साथ चलाइए जो असली सिस्टम में मिला है',
       },
     },
   },

@@ -5,14 +5,14 @@ export const rows = {
     place: 'test',
     label: {
       en: {
-        title: 'What is really executed',
-        means: 'Protocol, sources, time-outs, and what is left out',
+        title: 'Model and limits',
+        means: 'Protocol, sources, timeouts, and what is left out',
       },
       'hi-Latn': {
-        title: 'Yeh kitna asli hai?',
-        means: 'Protocol, source, time-outs, aur kya chhoda gaya',
+        title: 'Model aur uski limits',
+        means: 'Protocol, source, timeouts, aur kya chhoda gaya',
       },
-      hi: { title: 'यह कितना असली है?', means: 'प्रोटोकॉल, स्रोत, टाइम-आउट, और क्या छोड़ा गया' },
+      hi: { title: 'मॉडल और उसकी सीमाएँ', means: 'प्रोटोकॉल, स्रोत, टाइम-आउट, और क्या छोड़ा गया' },
     },
   },
 } satisfies Rows;

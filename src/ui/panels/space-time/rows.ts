@@ -5,14 +5,14 @@ export const rows = {
     free: true,
     label: {
       en: {
-        title: 'Who told whom, and when',
-        means: 'Every message as a line between copies, with why it was sent',
+        title: 'Space-time diagram',
+        means: 'Every message as a line between replicas, with its cause',
       },
       'hi-Latn': {
-        title: 'Kisne kisko kab bataya',
-        means: 'Copies ke beech har message ek line, aur woh kyun bheja gaya',
+        title: 'Space-time diagram',
+        means: 'Replicas ke beech har message ki ek line, uski wajah ke saath',
       },
-      hi: { title: 'किसने किसको कब बताया', means: 'कॉपियों के बीच हर मैसेज एक लाइन, और वह क्यों भेजा गया' },
+      hi: { title: 'Space-time diagram', means: 'Replica के बीच हर मैसेज की एक लाइन, उसकी वजह के साथ' },
     },
   },
 } satisfies Rows;

@@ -5,17 +5,16 @@ export const rows = {
     place: 'change',
     label: {
       en: {
-        title: 'Tunable settings',
-        means: 'How many copies a write waits for and a read asks; repair; patience',
+        title: 'Quorum settings',
+        means: 'N, R and W; read repair, hinted handoff, timeouts',
       },
       'hi-Latn': {
-        title: 'Tunable ki settings',
-        means:
-          'Write kitni copies ka wait kare, read kitni se pooche; repair; phone kitni der ruke',
+        title: 'Quorum settings',
+        means: 'N, R aur W; read repair, hinted handoff, timeouts',
       },
       hi: {
-        title: 'Tunable की सेटिंग',
-        means: 'लिखते समय कितनी कॉपी का इंतज़ार, पढ़ते समय कितनी से पूछना; रिपेयर; फ़ोन कितनी देर रुके',
+        title: 'Quorum settings',
+        means: 'N, R और W; read repair, hinted handoff, timeout',
       },
     },
   },

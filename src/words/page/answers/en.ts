@@ -37,7 +37,7 @@ export const en = {
     failedCheck: 'nothing was shown',
     refusedBy: (p: { place: string }) => `refused by ${p.place}`,
     declined: 'Declined',
-    /** More may be left than was asked for: of a stock that is shared out a copy sells its own part. */
+    /** More may be left than was asked for: of a stock that is shared out a replica sells its own part. */
     onlyLeft: (p: { left: number; asked: number }) => `only ${rupees(p.left)} left`,
     pending: 'Pending',
     pendingPay: 'may or may not have happened',
@@ -46,14 +46,14 @@ export const en = {
   },
   verdict: {
     label: 'Verdict',
-    fits: 'Every answer fits one story.',
+    fits: 'Linearizable: as if there were one copy.',
     nothingYet: 'No answers yet.',
     nobodyAnswered: 'Nobody got an answer.',
     notKnown: 'Not known yet.',
     notKnownWhy: (p: { pending: number }) =>
       `${plural(p.pending, 'payment', 'payments')} still pending`,
     checked: (p: { answers: number }) => `${plural(p.answers, 'answer', 'answers')} checked`,
-    contradicts: 'These answers contradict each other.',
+    contradicts: 'Violation: no single order explains this.',
     paidFrom: (p: { paid: number; had: number }) =>
       `${rupees(p.paid)} was paid from ${rupees(p.had)}.`,
     paidFromWhy: (p: { had: number; n: number }) =>
@@ -72,15 +72,15 @@ export const en = {
       `${p.a} saw ${rupees(p.saw)}, later ${p.b} saw the older ${rupees(p.later)}.`,
     own: (p: { a: string }) => `${p.a} paid, looked again: the payment was gone.`,
     lost: (p: { a: string; amount: number; repaired: boolean }) =>
-      `${p.a}’s ${rupees(p.amount)} was confirmed; ${p.repaired ? 'after the repair' : 'now'} no copy remembers it.`,
+      `${p.a}’s ${rupees(p.amount)} was confirmed; ${p.repaired ? 'after the repair' : 'now'} no replica has it.`,
     thinAir: (p: { b: string; shown: number }) =>
       `${p.b} was shown ${rupees(p.shown)}, a number nobody had made.`,
     order: (p: { b: string }) => `No order of the answers explains what ${p.b} was told.`,
-    nowAgree: (p: { since: number }) => `Now: the copies agree again since ${moment(p.since)}.`,
-    nowAgreeShort: 'Now: the copies agree.',
-    nowDiffer: 'Now: the copies differ.',
+    nowAgree: (p: { since: number }) => `Now: the replicas agree again since ${moment(p.since)}.`,
+    nowAgreeShort: 'Now: the replicas agree.',
+    nowDiffer: 'Now: the replicas differ.',
     thisRun: (p: { contradictions: number; first: number }) =>
-      `This run: ${plural(p.contradictions, 'contradiction', 'contradictions')}, first at ${moment(p.first)}.`,
+      `This run: ${plural(p.contradictions, 'violation', 'violations')}, first at ${moment(p.first)}.`,
     seeWhy: 'See why',
     steps: {
       paid: (p: { name: string; amount: number }) => `${p.name} paid ${rupees(p.amount)}`,
@@ -91,13 +91,13 @@ export const en = {
     noOrder: 'No single order explains these answers.',
   },
   meters: {
-    answered: 'Answered?',
-    story: 'One story?',
+    answered: 'Availability',
+    story: 'Consistency',
     sinceCut: 'since the cut',
     sinceStart: 'since the start',
     ratio: (p: { answered: number; of: number }) => `${count(p.answered)}/${count(p.of)}`,
     /** After the number of those that do. */
-    contradict: (p: { of: number }) => `of ${count(p.of)} answers contradict others`,
+    contradict: (p: { of: number }) => `of ${count(p.of)} answers are violations`,
   },
   operations: {
     newest: (p: { n: number }) => `Shown: the newest ${count(p.n)}.`,

@@ -49,13 +49,13 @@ export const hiLatn: AnswerMessages = {
   },
   verdict: {
     label: 'Faisla',
-    fits: 'Sabko ek hi kahani mili.',
+    fits: 'Linearizable: sabke jawab mel khaate hain.',
     nothingYet: 'Abhi koi jawab nahi.',
     nobodyAnswered: 'Kisi ko jawab nahi mila.',
     notKnown: 'Abhi pata nahi.',
     notKnownWhy: (p) => `${plural(p.pending, 'payment')} abhi pending`,
     checked: (p) => `${count(p.answers)} jawab jaanche`,
-    contradicts: 'In jawabon mein conflict hai.',
+    contradicts: 'Violation: yeh jawab mel nahi khaate.',
     paidFrom: (p) => `Kul ${rupees(p.had)}, kharch hue ${rupees(p.paid)}.`,
     paidFromWhy: (p) =>
       `${p.n === 2 ? 'Dono' : `Saare ${p.n}`} payments usi ${rupees(p.had)} se shuru hue, aur ${p.n === 2 ? 'dono' : 'sab'} ko haan mili. Inko kisi bhi order mein rakhiye, hisaab nahi baithta.`,
@@ -69,15 +69,15 @@ export const hiLatn: AnswerMessages = {
       `${p.a} ko ${rupees(p.saw)} dikhe, uske baad ${p.b} ko purane ${rupees(p.later)}.`,
     own: (p) => `${p.a} ne pay kiya, phir balance dekha: payment gayab.`,
     lost: (p) =>
-      `${p.a} ka ${rupees(p.amount)} ka payment confirm hua tha; ${p.repaired ? 'repair ke baad' : 'ab'} kisi copy ko yaad nahi.`,
+      `${p.a} ka ${rupees(p.amount)} ka payment confirm hua tha; ${p.repaired ? 'repair ke baad' : 'ab'} woh kisi replica ke paas nahi.`,
     thinAir: (p) => `${p.b} ko ${rupees(p.shown)} dikhe, jabki itna balance kabhi tha hi nahi.`,
     order: (p) => `${p.b} ko jo bataya gaya, woh kisi order mein nahi baithta.`,
     noOrder: 'Inko kisi bhi order mein rakhiye, hisaab nahi baithta.',
-    nowAgree: (p) => `${second(p.since)} par sab copies phir same ho gayi.`,
-    nowAgreeShort: 'Abhi sab copies same hain.',
-    nowDiffer: 'Abhi copies alag-alag hain.',
+    nowAgree: (p) => `${second(p.since)} par sab replicas phir ek jaise ho gaye.`,
+    nowAgreeShort: 'Abhi sab replicas ek jaise hain.',
+    nowDiffer: 'Abhi replicas alag-alag hain.',
     thisRun: (p) =>
-      `Ab tak ${count(p.contradictions)} gadbad, ${p.contradictions === 1 ? '' : 'pehli '}${second(p.first)} par.`,
+      `Ab tak ${plural(p.contradictions, 'violation')}, ${p.contradictions === 1 ? '' : 'pehla '}${second(p.first)} par.`,
     seeWhy: 'Kyun?',
     steps: {
       paid: (p) => `${p.name} ne ${rupees(p.amount)} diye`,
@@ -87,12 +87,12 @@ export const hiLatn: AnswerMessages = {
     story: 'Order, jismein har jawab sahi baithta hai',
   },
   meters: {
-    answered: 'Jawab mila?',
-    story: 'Ek hi kahani?',
+    answered: 'Availability',
+    story: 'Consistency',
     sinceCut: 'cut ke baad',
     sinceStart: 'shuru se',
     ratio: (p) => `${count(p.answered)}/${count(p.of)}`,
-    contradict: (p) => `mein conflict, kul ${count(p.of)} jawab`,
+    contradict: (p) => `violations, kul ${count(p.of)} jawab`,
   },
   operations: {
     newest: (p) => `Sirf sabse naye ${count(p.n)} dikhaye gaye hain.`,

@@ -163,9 +163,9 @@ export const en = {
     legend: 'Legend',
     /** `phones`: the one on the signs is the phones'. */
     signsShow: (p: { of: number; wallets: boolean; phones: boolean }) =>
-      `Signs show ${p.phones ? 'the phones’' : 'one'} ${p.wallets ? 'wallet' : 'key'}. The dashboard judges all ${p.of} ${p.wallets ? 'wallets' : 'keys'}.`,
+      `The map shows ${p.phones ? 'the phones’' : 'one'} ${p.wallets ? 'wallet' : 'key'}. The dashboard judges all ${p.of} ${p.wallets ? 'wallets' : 'keys'}.`,
     signsShowShort: (p: { of: number; wallets: boolean }) =>
-      `Signs: 1 of ${p.of} ${p.wallets ? 'wallets' : 'keys'}`,
+      `Map shows 1 of ${p.of} ${p.wallets ? 'wallets' : 'keys'}`,
     clients: (p: {
       place: string;
       clients: number;

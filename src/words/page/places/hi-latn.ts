@@ -156,8 +156,8 @@ export const hiLatn: PlaceMessages = {
       `${p.place}: ${p.value}${p.leads ? `, ${p.leads}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.lamp]}`,
     legend: 'Legend',
     signsShow: (p) =>
-      `Boards par sirf ${p.phones ? `phones ${p.wallets ? 'ka' : 'ki'}` : 'ek'} ${p.wallets ? 'wallet' : 'key'} hai. Dashboard sabhi ${p.of} ${p.wallets ? 'wallets' : 'keys'} ko jaanchta hai.`,
-    signsShowShort: (p) => `Board par: ${p.of} mein se 1 ${p.wallets ? 'wallet' : 'key'}`,
+      `Map par sirf ${p.phones ? `phones ${p.wallets ? 'ka' : 'ki'}` : 'ek'} ${p.wallets ? 'wallet' : 'key'} hai. Dashboard sabhi ${p.of} ${p.wallets ? 'wallets' : 'keys'} ko jaanchta hai.`,
+    signsShowShort: (p) => `Map par: ${p.of} mein se 1 ${p.wallets ? 'wallet' : 'key'}`,
     clients: (p) =>
       `${p.place} par ${plural(p.clients, 'client')}. Pichhli requests: ${p.answered} ka jawab mila, ${p.refused} mana, ${p.unknown} time out`,
     queue: (p) => `${p.place} par queue: ${p.length}`,

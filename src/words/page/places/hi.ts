@@ -155,8 +155,8 @@ export const hi: PlaceMessages = {
       `${p.place}: ${p.value}${p.leads ? `, ${p.leads}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.lamp]}`,
     legend: 'निशान',
     signsShow: (p) =>
-      `बोर्ड पर सिर्फ़ ${p.phones ? `फ़ोन ${p.wallets ? 'वाला' : 'वाली'}` : 'एक'} ${p.wallets ? 'वॉलेट' : 'key'} है। डैशबोर्ड सभी ${p.of} ${p.wallets ? 'वॉलेट' : 'key'} को जाँचता है।`,
-    signsShowShort: (p) => `बोर्ड पर: ${p.of} में से 1 ${p.wallets ? 'वॉलेट' : 'key'}`,
+      `मैप पर सिर्फ़ ${p.phones ? `फ़ोन ${p.wallets ? 'वाला' : 'वाली'}` : 'एक'} ${p.wallets ? 'वॉलेट' : 'key'} है। डैशबोर्ड सभी ${p.of} ${p.wallets ? 'वॉलेट' : 'key'} को जाँचता है।`,
+    signsShowShort: (p) => `मैप पर: ${p.of} में से 1 ${p.wallets ? 'वॉलेट' : 'key'}`,
     clients: (p) =>
       `${p.place} पर ${p.clients} client। पिछली requests: ${p.answered} का जवाब मिला, ${p.refused} मना, ${p.unknown} timeout`,
     queue: (p) => `${p.place} पर queue: ${p.length}`,
