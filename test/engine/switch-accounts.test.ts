@@ -70,6 +70,26 @@ test('at any moment, under any trouble: carried over, or listed', () => {
   );
 }, 900_000);
 
+test('a write is not lost when two unapplied log entries build on it at a switch', () => {
+  const interventions: Intervention[] = [
+    // All but the first of each client are skipped; they use up ids, on which the delays depend.
+    ...['ravi', 'asha'].flatMap((client) => [1, 4, 8].map((n) => pay(ms(1000), client, n))),
+    to('cp', ms(1000)),
+    pay(1_298_994, 'ravi', 256),
+    pay(5_425_818, 'ravi', 16),
+    pay(5_459_095, 'asha', 2),
+    { kind: 'cut', at: 5_461_207, fibres: ISLAND },
+    to('tunable', 5_476_618),
+    { kind: 'heal', at: ms(9000), fibres: ISLAND },
+  ];
+  const simulation = simulated(
+    runOf({ mode: 'tunable', seed: 517_032, interventions }),
+    ms(15_000),
+  );
+  expect(simulation.held(0, 'wallet')!.data).toBe(600 - 256 - 16 - 2);
+  expect(simulation.measures().lostWrites).toEqual([]);
+});
+
 const hands = (first: Mode, acts: Intervention[]): Simulation =>
   createSimulation(runOf({ mode: first, interventions: acts }));
 const cut: Intervention = { kind: 'cut', at: ms(2000), fibres: ISLAND };

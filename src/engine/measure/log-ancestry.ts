@@ -5,8 +5,10 @@
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
-import type { Key } from '../model.ts';
+import type { HeldVersion, Key, VersionId } from '../model.ts';
 import type { Ancestry } from './ancestry.ts';
+import { byStamp } from './stamps.ts';
+import type { Stamps } from './stamps.ts';
 
 export function learnLog(
   ancestry: Ancestry,
@@ -35,5 +37,17 @@ export function learnLog(
   for (let i = 0; i < history.length; i++) {
     const write = history.at(i)!;
     if (isOfLog(write)) learn(write);
+  }
+}
+
+/** Replicas of one log are more or less behind, so each version they hold descends from the one before. */
+export function learnHeld(ancestry: Ancestry, stamps: Stamps, held: readonly HeldVersion[]): void {
+  const latest = new Map<Key, VersionId>();
+  for (const { key, value, stamp } of held.toSorted((a, b) => byStamp(a.stamp, b.stamp))) {
+    const before = latest.get(key);
+    if (before !== undefined) ancestry.descends(value.id, before);
+    ancestry.born(value.id);
+    stamps.set(value.id, stamp);
+    latest.set(key, value.id);
   }
 }

@@ -15,10 +15,10 @@ import type { AgreesBy, HeldVersion, Key, Micros, Request, VersionId } from '../
 import { Ancestry } from './ancestry.ts';
 import type { Carriage } from './carriage.ts';
 import type { Causes } from './causes.ts';
-import { learnLog } from './log-ancestry.ts';
+import { learnHeld, learnLog } from './log-ancestry.ts';
 import type { LostWrite } from './measures.ts';
 import { Memories } from './memories.ts';
-import { Stamps, byStamp } from './stamps.ts';
+import { Stamps } from './stamps.ts';
 import { versionsOn } from './world.ts';
 import type { Watched, World } from './world.ts';
 
@@ -39,6 +39,8 @@ export class LostWrites {
   private ancestry = new Ancestry();
   /** By slot: the version each key of its service had after the replica's last step. */
   private held: Map<Key, VersionId>[];
+  /** By slot: whether the replica's last step was under a log. */
+  private wasLogged: boolean[] = [];
   private memories = new Memories();
   /** The stamp a version had when it first was on a replica of a Dynamo service. */
   stamps = new Stamps();
@@ -72,6 +74,7 @@ export class LostWrites {
     copy.switches = this.switches;
     copy.ancestry = this.ancestry.clone();
     copy.held = this.held.map((held) => new Map(held));
+    copy.wasLogged = this.wasLogged.slice();
     copy.memories = this.memories.clone();
     copy.stamps = this.stamps.clone();
     for (const [key, versions] of this.suspects) copy.suspects.set(key, new Set(versions));
@@ -130,21 +133,14 @@ export class LostWrites {
     for (const slot of slots) this.stepped(slot, watched, null);
   }
 
-  /** What one log has led to, on replicas that were more or less behind: each descends from the last. */
+  /** Starts to watch a service that has run a log so far. */
   private adopt(slots: readonly Slot[], { replicas, history }: Watched): void {
     learnLog(this.ancestry, history, (write) => this.slotsOf(write) === slots);
     const held = slots.flatMap((slot) => {
       const { state, protocol } = replicas[slot]!;
       return state ? protocol.versions(state) : [];
     });
-    const latest = new Map<Key, VersionId>();
-    for (const { key, value, stamp } of held.toSorted((a, b) => byStamp(a.stamp, b.stamp))) {
-      const before = latest.get(key);
-      if (before !== undefined) this.ancestry.descends(value.id, before);
-      this.ancestry.born(value.id);
-      this.stamps.set(value.id, stamp);
-      latest.set(key, value.id);
-    }
+    learnHeld(this.ancestry, this.stamps, held);
   }
 
   /** A replica holds nothing while it is down. */
@@ -186,6 +182,9 @@ export class LostWrites {
     let newborn = NONE;
     const known = this.held[slot]!;
     const looked = changed ?? keys;
+    const logged = view.protocol.agreesBy === 'log';
+    const leftLog = !logged && this.wasLogged[slot];
+    this.wasLogged[slot] = logged;
     for (let i = 0; i < looked.length; i++) {
       const key = looked[i]!;
       const version = view.protocol.held(view.state, key).id;
@@ -203,9 +202,12 @@ export class LostWrites {
         newborn = appended(newborn, version);
         this.describeBirth(versionsOn(view)(key), version);
         // In a log each comes after the one before, whoever has seen that.
-        const logged = view.protocol.agreesBy === 'log' && before !== undefined;
-        if (logged) this.ancestry.descends(version, before);
+        if (logged && before !== undefined) this.ancestry.descends(version, before);
       }
+      // Leaving a log applies its tail in one step, so no replica ever holds the versions in between.
+      const skipped = leftLog ? versionsOn(view)(key)?.seen?.id : undefined;
+      if (skipped !== undefined && before !== undefined && !this.ancestry.isBorn(skipped))
+        this.ancestry.descends(skipped, before);
       if (before !== undefined && !this.ancestry.isAncestor(before, version)) {
         this.suspectFrom(before, watched.history);
       }
