@@ -10,7 +10,7 @@ import type { Board } from './clear-signs.ts';
 import { clipped, clockwise, smoothed, thinned } from './coast.ts';
 import { fitMarkers } from './fit.ts';
 import type { Marker } from './fit.ts';
-import { grown, squareAround } from './geometry.ts';
+import { grown, holds, squareAround } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 import { PROJECTIONS } from './projection.ts';
 import { measuresOf, placeSign, signRect, signSize } from './sign-box.ts';
@@ -297,10 +297,15 @@ function arrange(
     usual,
     at: (spot) => placeSign(sign, nodes[sign.text.host]!, spot, unit, size, measures),
   }));
-  const people = Object.entries(atlas.clients).map(([client, { at, pin }]) => {
+  const people: PersonSpot[] = [];
+  for (const [client, { at, pin: offset }] of Object.entries(atlas.clients)) {
     const foot = project(at);
-    return { client, foot, pin: { x: foot.x + pin.dx * unit, y: foot.y + pin.dy * unit } };
-  });
+    const pin = { x: foot.x + offset.dx * unit, y: foot.y + offset.dy * unit };
+    // On a small map the pins of neighbouring places meet: the later one moves aside.
+    const isOnAnother = (other: PersonSpot) => holds(squareAround(other.pin, 1.6 * unit), pin);
+    while (people.some(isOnAnother)) pin.x += (offset.dx < 0 ? -0.25 : 0.25) * unit;
+    people.push({ client, foot, pin });
+  }
   const around = { ...stage, nodes, cables, people };
   const signs = clearSigns(boards, around);
   const clashes = clashesOf(around);
@@ -309,7 +314,7 @@ function arrange(
   return { project, around, signs, hidden };
 }
 
-/** Where signs would hide something, all is drawn smaller by these steps; not in a room. */
+/** Where signs would hide something, all is drawn smaller by these steps; not on a projector. */
 const SMALLER = [0.92, 0.84, 0.76];
 
 /** Lays a stage out. Deterministic; text widths are estimates on the generous side. */
@@ -330,8 +335,9 @@ export const layOut = (
   const unit = letter * unitFor(kind, roomy, room);
   const at = (share: number) =>
     arrange(atlas, size, texts, { kind, unit: share * unit, room, overlays });
+  const isProjected = room === 'part' || (room && kind === 'wide' && letter === 1);
   let best = at(1);
-  for (const share of room ? [] : SMALLER) {
+  for (const share of isProjected ? [] : SMALLER) {
     if (best.hidden === 0) break;
     const smaller = at(share);
     if (smaller.hidden < best.hidden) best = smaller;

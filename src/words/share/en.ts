@@ -101,7 +101,7 @@ const written = (it: KeptEn) => ({
       const all = [
         copies,
         ...(p.payments > 0 ? [payments] : []),
-        ...(p.cut ? ['a network partition'] : []),
+        ...(p.cut ? ['a partition'] : []),
       ];
       return `${list(all, 'and')}: watch who is told what.`;
     },

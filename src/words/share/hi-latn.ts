@@ -93,11 +93,11 @@ const written = (it: KeptHi): ShareMessages => ({
     sent: (p) => {
       const payments = p.payments > 0 ? [plural(p.payments, it.one, it.many)] : [];
       const all = [
-        (p.services ?? 1) > 1 ? 'Kai services' : `Ek database ke ${count(p.copies)} replicas`,
+        (p.services ?? 1) > 1 ? 'Kai services' : `${count(p.copies)} replicas`,
         ...payments,
-        ...(p.cut ? ['network partition'] : []),
+        ...(p.cut ? ['ek partition'] : []),
       ];
-      return `${list(all, 'aur')}: dekhiye, kisko kya jawab mila.`;
+      return `${list(all, 'aur')}: dekhiye kisko kya jawab mila.`;
     },
     play: 'Shuru se chalaiye',
     watch: 'Chalane aur compare karne ke liye',

@@ -90,9 +90,9 @@ const written = (it: KeptHi): ShareMessages => ({
     sent: (p) => {
       const payments = p.payments > 0 ? [`${count(p.payments)} ${it.many}`] : [];
       const all = [
-        (p.services ?? 1) > 1 ? 'कई सर्विस' : `एक डेटाबेस के ${count(p.copies)} replica`,
+        (p.services ?? 1) > 1 ? 'कई सर्विस' : `${count(p.copies)} replica`,
         ...payments,
-        ...(p.cut ? ['network partition'] : []),
+        ...(p.cut ? ['एक partition'] : []),
       ];
       return `${list(all, 'और')}: देखिए, किसको क्या जवाब मिला।`;
     },

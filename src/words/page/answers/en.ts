@@ -92,12 +92,8 @@ export const en = {
   },
   meters: {
     answered: 'Availability',
-    story: 'Consistency',
-    sinceCut: 'since the cut',
     sinceStart: 'since the start',
     ratio: (p: { answered: number; of: number }) => `${count(p.answered)}/${count(p.of)}`,
-    /** After the number of those that do. */
-    contradict: (p: { of: number }) => `of ${count(p.of)} answers are violations`,
   },
   operations: {
     newest: (p: { n: number }) => `Shown: the newest ${count(p.n)}.`,

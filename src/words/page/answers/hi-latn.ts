@@ -88,11 +88,8 @@ export const hiLatn: AnswerMessages = {
   },
   meters: {
     answered: 'Availability',
-    story: 'Consistency',
-    sinceCut: 'cut ke baad',
     sinceStart: 'shuru se',
     ratio: (p) => `${count(p.answered)}/${count(p.of)}`,
-    contradict: (p) => `violations, kul ${count(p.of)} jawab`,
   },
   operations: {
     newest: (p) => `Sirf sabse naye ${count(p.n)} dikhaye gaye hain.`,

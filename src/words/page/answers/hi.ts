@@ -83,11 +83,8 @@ export const hi: AnswerMessages = {
   },
   meters: {
     answered: 'Availability',
-    story: 'Consistency',
-    sinceCut: 'कट के बाद',
     sinceStart: 'शुरू से',
     ratio: (p) => `${count(p.answered)}/${count(p.of)}`,
-    contradict: (p) => `violations, कुल ${count(p.of)} जवाब`,
   },
   operations: {
     newest: (p) => `सिर्फ़ सबसे नए ${count(p.n)} दिखाए गए हैं।`,
