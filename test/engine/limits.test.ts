@@ -33,6 +33,25 @@ test('a payment beyond the partition limit fails and costs availability; one bey
   expect(report.reasons).toEqual({ 'partition-limit': 2, insufficient: 1 });
 });
 
+test('one payment above the partition limit fails in a whole network too', () => {
+  const acts = [pays(1000, 'north', 251), pays(2000, 'north', 250)];
+  const { answers } = reported(merged({ kind: 'ledger', limit: 250 }), acts);
+  expect(answers).toEqual(['failed partition-limit', 'ok']);
+});
+
+test.each(['wallet', 'ledger'] as const)(
+  'a plain %s checks a payment, but no negative add',
+  (kind) => {
+    const { simulation, answers } = reported(triangle({ mode: 'cp', keys: { stock: { kind } } }), [
+      pays(2000, 'east', 901),
+      adds(3000, 'east', -901),
+      reads(4000, 'west'),
+    ]);
+    expect(answers).toEqual(['declined insufficient', 'ok', 'ok']);
+    expect(simulation.history.at(-1)!.seen!.data).toBe(-1);
+  },
+);
+
 describe.each<KeySettings>([{ kind: 'ledger', limit: 'share' }, { kind: 'shares' }])(
   'shared out as $kind',
   (keys) => {
