@@ -61,6 +61,9 @@ const NEUTRAL = new Set(['index', 'time', 'node', 'final?']);
 /** and those that say why it was not ok. */
 const REASONS = new Set(['error', 'exception']);
 
+/** Operations after which their key exists. */
+const WRITES = new Set(['write', 'put', 'append', 'cas', 'update', 'add']);
+
 export class HistoryBuilder {
   readonly warnings = new Warnings();
   private events: RecordedEvent[] = [];
@@ -165,7 +168,7 @@ export class HistoryBuilder {
     // Null is a value of registers only; to the others it says nothing.
     const isSaid = init !== undefined && (init !== null || misfitFirst(model, null) === null);
     const absent = this.absentKeys();
-    const possible = isSaid ? [] : beginnings(model, events, absent);
+    const possible = isSaid ? [] : beginnings(model, events, absent, named !== undefined);
     if (possible.some(({ values }) => values.length === 0)) {
       throw new RecordError('no-beginning', line, { model });
     }
@@ -188,17 +191,22 @@ export class HistoryBuilder {
     };
   }
 
-  /** Keys that a failure found absent. No model holds a failure to that, so one after a write is warned of. */
+  /** Keys that a failure found absent. No model checks a failure, so one after the key existed is warned of. */
   private absentKeys(): ReadonlySet<string | null> {
-    const [absent, written] = [new Set<string | null>(), new Set<string | null>()];
-    const isLate = new Map<number | string, boolean>();
+    const absent = new Set<string | null>();
     if (this.absences.size === 0) return absent;
-    this.events.forEach(({ process, type, f, key }, at) => {
-      if (type === 'invoke') isLate.set(process, written.has(key));
-      if (type === 'ok' && (f === 'write' || f === 'put')) written.add(key);
+    // What showed that the key exists: by key, and by process as of its invocation.
+    const existing = new Map<string | null, 'write' | 'read'>();
+    const before = new Map<number | string, 'write' | 'read' | undefined>();
+    this.events.forEach(({ process, type, f, key, value }, at) => {
+      if (type === 'invoke') before.set(process, existing.get(key));
+      if (type === 'ok' && WRITES.has(f)) existing.set(key, 'write');
+      const hasValue = (f === 'read' && value !== null) || (f === 'get' && Boolean(value));
+      if (type === 'ok' && hasValue && !existing.has(key)) existing.set(key, 'read');
       if (!this.absences.has(at)) return;
       absent.add(key);
-      if (isLate.get(process)) this.warnings.add('absent-after-write', this.lines[at]!);
+      const proof = before.get(process);
+      if (proof) this.warnings.add(`absent-after-${proof}`, this.lines[at]!);
     });
     return absent;
   }

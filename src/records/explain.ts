@@ -43,6 +43,7 @@ export interface Explanation {
     | 'duplicate'
     | 'disorder'
     | 'unproven'
+    | 'no-subset-sum'
     | `${Divergence['kind']}-${'element' | 'sum'}`
     | null;
   /** The one at odds with the others, and what it might have answered instead. */
@@ -96,7 +97,8 @@ export function explainDivergence(
   { kind, read, source, value }: Divergence,
   operations: readonly RecordedOperation[],
 ): Explanation {
-  const flaw = `${kind}-${Array.isArray(operations[read]!.answered) ? 'element' : 'sum'}` as const;
+  const ofCounter = value === null ? 'no-subset-sum' : (`${kind}-sum` as const);
+  const flaw = Array.isArray(operations[read]!.answered) ? (`${kind}-element` as const) : ofCounter;
   const members = source === null ? [read] : [read, source];
   return { ...explained(members, [], read, [], flaw, teller(operations)), value };
 }

@@ -11,42 +11,69 @@ export interface Beginning {
   readonly key: string | null;
   /** What it may have been, the likeliest first; none: it cannot be known from the events. */
   readonly values: readonly unknown[];
+  readonly doubts?: readonly Doubt[];
+}
+
+/** A value that a key showed before any write gave it that: its initial value, or a bug. */
+export interface Doubt {
+  readonly key: string | null;
+  readonly value: unknown;
+  /** It is taken for a bug. */
+  readonly isRejected: boolean;
 }
 
 /**
  * Keys that are objects of their own may each have begun with something else. `absent`: keys of which a
- * failure said that they did not exist.
+ * failure said that they did not exist. `isNamed`: the model was asked for, not inferred.
  */
 export function beginnings(
   model: RecordedModel,
   events: readonly RecordedEvent[],
   absent: ReadonlySet<string | null>,
+  isNamed: boolean,
 ): readonly Beginning[] {
+  if (model === 'multi-register') return [firstTable(events)];
   if (!OWN.has(model)) return [{ key: null, values: beginningsOf(model, events) }];
   if (events.length === 0) return [{ key: null, values: [null] }];
   const origins = new Origins();
   for (const event of events) {
-    const { type, f, key, value } = event;
+    const { type, f, key } = event;
     if (type === 'invoke' && f !== 'read') origins.written(key, madeBy(event));
-    if (type === 'ok' && f === 'read') origins.read(key, value);
+    if (type === 'ok' && f !== 'write') origins.read(key, seenBy(event));
   }
   return [...byKey(events)].map(([key, own]) => {
-    const isEmpty = ({ type, f, value }: RecordedEvent): boolean =>
-      type === 'ok' && f === 'read' && value === null;
+    const candidates = firstValues(own);
+    const answers = own.filter(({ type }) => type === 'ok');
+    const isNil = ({ f, value }: RecordedEvent): boolean => f === 'read' && value === null;
     // Unless somebody emptied it, a key that was found absent began so.
-    const wasAbsent = (absent.has(key) || own.some(isEmpty)) && !origins.wasGiven(key, null);
-    const values = wasAbsent ? [null] : firstValues(own);
-    const possible = values.filter((value) => value === null || !origins.isAnothers(key, value));
+    if (!origins.wasGiven(key, null)) {
+      const isJepsen = model === 'cas-jepsen';
+      if (absent.has(key) || (!isJepsen && answers.some(isNil))) return { key, values: [null] };
+      // To Jepsen's model nil is no answer. Where that model is only inferred, a first answer of nil means absent.
+      if (isJepsen && !isNamed && answers.slice(0, 1).some(isNil)) {
+        const unwritten = candidates.filter((value) => origins.isUnwritten(key, value));
+        const doubts = unwritten.map((value) => ({ key, value, isRejected: true }));
+        return { key, values: [null], doubts };
+      }
+    }
+    const possible = candidates.filter((value) => !origins.isAnothers(key, value));
     // What the key was given later may have been read from that write.
     const isGiven = (value: unknown): number => Number(origins.wasGiven(key, value));
-    return { key, values: possible.sort((a, b) => isGiven(a) - isGiven(b)).slice(0, POSSIBLE) };
+    return {
+      key,
+      values: possible.sort((a, b) => isGiven(a) - isGiven(b)).slice(0, POSSIBLE),
+      doubts: candidates.flatMap((value) => origins.doubtOf(key, value) ?? []),
+    };
   });
 }
 
-/** Which keys were given each value, and which showed it before any was. */
+type KeysByValue = Map<string, Set<string | null>>;
+
+/** Which keys were given each value, and which showed it before that. Events come in their order. */
 class Origins {
-  private readonly given = new Map<string, Set<string | null>>();
-  private readonly shown = new Map<string, Set<string | null>>();
+  private readonly given: KeysByValue = new Map();
+  private readonly unwritten: KeysByValue = new Map();
+  /** Values that a key showed before any key was given them: all may begin with 0. */
   private readonly early = new Set<string>();
 
   written(key: string | null, value: unknown): void {
@@ -55,27 +82,40 @@ class Origins {
   }
 
   read(key: string | null, value: unknown): void {
+    if (value === null || this.wasGiven(key, value)) return;
     const name = JSON.stringify(value);
     if (!this.given.has(name)) this.early.add(name);
-    if (!this.given.get(name)?.has(key)) {
-      this.shown.set(name, (this.shown.get(name) ?? new Set()).add(key));
-    }
+    this.unwritten.set(name, (this.unwritten.get(name) ?? new Set()).add(key));
   }
 
   wasGiven(key: string | null, value: unknown): boolean {
     return this.given.get(JSON.stringify(value))?.has(key) === true;
   }
 
-  /**
-   * Whether only other keys were given it: then the store mixed keys up. Not so where several keys showed it
-   * unwritten, one before anybody wrote it: all may begin with 0.
-   */
+  /** Whether the key showed the value before it was given it. */
+  isUnwritten(key: string | null, value: unknown): boolean {
+    return this.unwritten.get(JSON.stringify(value))?.has(key) === true;
+  }
+
+  /** Whether only other keys were given it, and no key showed it before that: then the store mixed keys up. */
   isAnothers(key: string | null, value: unknown): boolean {
     const name = JSON.stringify(value);
-    const isCommon = this.early.has(name) && this.shown.get(name)!.size > 1;
-    return this.given.has(name) && !this.wasGiven(key, value) && !isCommon;
+    const isWritten = value !== null && this.given.has(name);
+    return isWritten && !this.wasGiven(key, value) && !this.early.has(name);
+  }
+
+  /**
+   * Of a value that the key showed when only other keys had been given it. If the key is given it too, later,
+   * values repeat, and this one may well be the initial value of all.
+   */
+  doubtOf(key: string | null, value: unknown): Doubt | null {
+    if (!this.isUnwritten(key, value) || this.early.has(JSON.stringify(value))) return null;
+    return { key, value, isRejected: this.isAnothers(key, value) };
   }
 }
+
+const seenBy = ({ f, value }: RecordedEvent): unknown =>
+  f === 'read' ? value : Array.isArray(value) ? (value[0] as unknown) : null;
 
 const madeBy = ({ f, value }: RecordedEvent): unknown =>
   f === 'cas' && Array.isArray(value) ? (value[1] as unknown) : value;
@@ -107,7 +147,6 @@ function beginningsOf(model: RecordedModel, events: readonly RecordedEvent[]): r
     case 'bank':
       return firstBalances(events);
     case 'multi-register':
-      return [firstTable(events)];
     case 'register':
     case 'update-register':
     case 'cas-register':
@@ -169,7 +208,7 @@ function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
 }
 
 /** Of a table of registers: what transactions read and nobody can have written by then. */
-function firstTable(events: readonly RecordedEvent[]): unknown {
+function firstTable(events: readonly RecordedEvent[]): Beginning {
   const origins = new Origins();
   const table = new Map<string, unknown>();
   for (const { type, value } of events) {
@@ -184,7 +223,9 @@ function firstTable(events: readonly RecordedEvent[]): unknown {
       }
     }
   }
-  return Object.fromEntries([...table].filter(([key, of]) => !origins.isAnothers(key, of)));
+  const possible = [...table].filter(([key, of]) => !origins.isAnothers(key, of));
+  const doubts = [...table].flatMap(([key, of]) => origins.doubtOf(key, of) ?? []);
+  return { key: null, values: [Object.fromEntries(possible)], doubts };
 }
 
 /** How many transfers may or may not have been seen by the first read, each one or the other. */

@@ -5,7 +5,7 @@
  */
 import { parseTree } from 'jsonc-parser';
 import { HistoryBuilder } from './builder.ts';
-import type { RawEvent, Said } from './builder.ts';
+import type { RawEvent } from './builder.ts';
 import { RECORD_LIMITS } from './limits.ts';
 import { Lines } from './lines.ts';
 import { isModel, MODELS } from './models.ts';
@@ -49,19 +49,23 @@ export class JsonLines implements Notation {
   end(): ReadRecord[] {
     const last = this.lines.end().flatMap((line) => this.take(line));
     if (this.spread) last.push(...this.whole(this.spread.join('\n')));
-    let said: Partial<Said> = {};
-    if (this.operations.length > 0 && this.unread === null) {
-      try {
-        said = this.operations.finish();
-      } catch (error) {
-        return [...last, broken(error, this.options.name)];
-      }
-    }
-    if (this.loose.length > 0 && this.unread === null) {
-      last.push(whole(this.loose, this.options, 'jsonl', 1, said));
+    if (this.unread === null) {
+      if (this.operations.length > 0) last.push(this.porcupineRecord(this.operations));
+      else if (this.loose.length > 0) last.push(whole(this.loose, this.options, 'jsonl', 1));
     }
     if (this.empty) last.push(broken(new RecordError('no-history', 1), this.options.name));
     return last;
+  }
+
+  private porcupineRecord(history: PorcupineHistory): ReadRecord {
+    try {
+      const record = whole(history.builder, this.options, 'jsonl', 1, history.finish());
+      const other = history.ifAnswered();
+      if (record.kind !== 'history' || !other) return record;
+      return { ...record, ifAnswered: this.porcupineRecord(other) };
+    } catch (error) {
+      return broken(error, this.options.name);
+    }
   }
 
   private take(text: string | null): ReadRecord[] {

@@ -36,7 +36,7 @@ import { RecordError } from './problem.ts';
 import type { RecordProblem } from './problem.ts';
 import { broken } from './record.ts';
 import type { ReadRecord } from './record.ts';
-import { answerWarnings, convergentModel, isAnswered } from './reservations.ts';
+import { answerWarnings, convergentModel, initialWarnings, isAnswered } from './reservations.ts';
 import type { RecordWarning } from './warnings.ts';
 
 /** Read committed, read atomic, causal: each asks for all that the one before it does. */
@@ -47,7 +47,7 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
   | {
       readonly kind: 'history';
       /** Why a verdict is unknown; null where it is not. */
-      readonly why: Judged['why'] | 'merges' | 'unanswered' | 'unsettled';
+      readonly why: Judged['why'] | 'merges' | 'unanswered' | 'ambiguous' | 'unsettled' | 'behind';
       /** What it was taken to begin with; `assumed`: that, where the file does not say it. */
       readonly init: unknown;
       readonly assumed: { readonly value: unknown } | null;
@@ -92,11 +92,14 @@ export function judgeRecord(record: ReadRecord, options: RecordOptions = {}): Ju
   if (record.history.model === 'merging') return unjudged(record);
   const judged = options.causal ? judgeCausal(record, options) : judgeHistory(record, options);
   if (judged.kind !== 'history' || judged.judgement.verdict !== 'ok') return judged;
-  if (isAnswered(record.history) || record.isDeclared) return judged;
   // Any order explains no answers, and the reader may have missed them: that is no yes.
+  const isUnanswered = !isAnswered(record.history) && !record.isDeclared;
+  const { ifAnswered } = record;
+  const isAmbiguous = ifAnswered && verdictOf(judgeRecord(ifAnswered, options)) !== 'ok';
+  if (!isUnanswered && !isAmbiguous) return judged;
   return {
     ...judged,
-    why: 'unanswered',
+    why: isUnanswered ? 'unanswered' : 'ambiguous',
     judgement: { ...judged.judgement, verdict: 'unknown' },
     isolation: judged.isolation && { verdict: 'unknown', anomalies: [] },
     warnings: record.warnings,
@@ -134,7 +137,11 @@ function judgeHistory(record: Whole, options: JudgeOptions): JudgedRecord {
     explanation: verdict === 'violated' ? explanationOf(history, judgement) : null,
     badLine: lineOf(lines, firstBad),
     converges: verdict === 'ok' ? null : convergentModel(history),
-    warnings: [...record.warnings, ...answerWarnings(history, judgement, options)],
+    warnings: [
+      ...record.warnings,
+      ...initialWarnings(beginnings, init, verdict),
+      ...answerWarnings(history, judgement, options),
+    ],
   };
 }
 
@@ -287,7 +294,7 @@ function judgeCausal(record: Whole, options: JudgeOptions): JudgedRecord {
     explanation: proof && explainCausal(proof, operations),
     badLine: lineOf(lines, bad),
     converges: null,
-    warnings,
+    warnings: [...warnings, ...initialWarnings(record.beginnings, history.init, verdict)],
   };
 }
 

@@ -4,7 +4,7 @@
  * Any other field or status is warned of.
  */
 import { RecordError, shown } from './problem.ts';
-import { statusOf } from './status.ts';
+import { httpStatusOf, isErrorText, statusOf } from './status.ts';
 import type { Status } from './status.ts';
 import type { Warnings } from './warnings.ts';
 
@@ -101,6 +101,8 @@ export interface Answer {
   readonly status: Status;
   readonly value: unknown;
   readonly version: number | undefined;
+  /** Of an unknown status that may also be an answer: what it would then be. */
+  readonly ifAnswered?: Status;
 }
 
 /** By field: what true and false say there. */
@@ -119,6 +121,48 @@ export const STATUS_FIELDS: readonly string[] = [...FLAGS.keys()];
 /** Of several fields the one that claims least counts. */
 const CAUTION: readonly Status[] = ['unknown', 'absent', 'mismatch', 'fail'];
 
+interface Stated {
+  readonly text: string;
+  /** Null: it is not understood. */
+  readonly status: Status | null;
+  /** It is true or false; beside a reason that is understood, it adds nothing. */
+  readonly isFlag: boolean;
+  readonly isError: boolean;
+}
+
+function statedBy(name: string, value: unknown, reads: boolean): readonly Stated[] {
+  const flag = FLAGS.get(name);
+  if (!flag || value === null) return [];
+  const text = shown(value);
+  const isErrorField = name === 'err' || name === 'error';
+  const isFlag = typeof value === 'boolean';
+  const understood = (): Status | null => {
+    // Of a write, `found` says what was there before; of a read, `ok` may mean found or answered.
+    if (reads ? flag[1] === 'fail' && value === false : flag[1] === 'absent') return null;
+    if (isFlag) return flag[value ? 0 : 1];
+    if (isErrorField && value === 0) return 'ok';
+    const word = typeof value === 'string' ? statusOf(value) : null;
+    return word ?? (name === 'status' ? httpStatusOf(text, reads) : null);
+  };
+  const isError = isErrorField || isErrorText(text);
+  return [{ text: shown(`${name} ${text}`), status: understood(), isFlag, isError }];
+}
+
+/** What all status fields say together. One that is not understood leaves the outcome unknown. */
+function outcomeOf(
+  stated: readonly Stated[],
+  reads: boolean,
+  { line, warnings }: Place,
+): Pick<Answer, 'status' | 'ifAnswered'> {
+  const status = CAUTION.find((each) => stated.some((one) => one.status === each)) ?? 'ok';
+  const unread = stated.filter((one) => one.status === null && (status === 'ok' || !one.isFlag));
+  if (status === 'unknown' || unread.length === 0) return { status };
+  for (const { text } of unread) warnings.add('unread-status', line, { status: text });
+  const mayBeAnswered = status === 'ok' || (reads && status === 'absent');
+  const isAmbiguous = mayBeAnswered && !unread.some(({ isError }) => isError);
+  return { status: 'unknown', ...(isAmbiguous && { ifAnswered: status }) };
+}
+
 /** `beside`: the operation's own fields, among which some keep its status. */
 export function answerOf(request: Request, output: unknown, beside: Fields, place: Place): Answer {
   const { line, warnings } = place;
@@ -128,22 +172,16 @@ export function answerOf(request: Request, output: unknown, beside: Fields, plac
   const bare = reads || isEcho(output) ? { value: output ?? null } : { status: output };
   const fields: Fields = isObject(output) ? fieldsOf(output) : bare;
   warnOfOthers(output, [...STATUS_FIELDS, 'value', 'version'], 'Output.', place);
-  const stated = [...Object.entries(fields), ...Object.entries(beside)].flatMap(([name, value]) => {
-    const flag = FLAGS.get(name);
-    if (!flag || value === null) return [];
-    const word = typeof value === 'string' ? statusOf(value) : null;
-    // Of a write, `found` says what was there before; of a read, `ok` may mean found or answered.
-    const isAbout = reads ? flag[1] !== 'fail' || value !== false : flag[1] !== 'absent';
-    const status = typeof value === 'boolean' ? flag[value ? 0 : 1] : word;
-    return [{ text: shown(`${name} ${shown(value)}`), status: isAbout ? status : null }];
-  });
-  const statuses = stated.map(({ status }) => status);
-  const isExplained = statuses.some((status) => status !== null && status !== 'ok');
-  for (const { text, status } of stated) {
-    if (status === null && !isExplained) warnings.add('unread-status', line, { status: text });
+  const stated = [...Object.entries(fields), ...Object.entries(beside)].flatMap(([name, value]) =>
+    statedBy(name, value, reads),
+  );
+  // Null is a register's value, but no text: a get may have found nothing, or never had an answer.
+  const isMissing = reads && (output === undefined || (output === null && request.f === 'get'));
+  if (isMissing && stated.length === 0) {
+    stated.push({ text: 'output null', status: null, isFlag: false, isError: false });
   }
-  const isUnread = statuses.includes(null);
-  const status = CAUTION.find((each) => statuses.includes(each)) ?? (isUnread ? 'unknown' : 'ok');
+  const outcome = outcomeOf(stated, reads, place);
+  const { status } = outcome;
   const { value } = fields;
   const isOnlyKnown = Object.keys(fields).every((name) => FLAGS.has(name));
   // An empty text is often left out.
@@ -160,5 +198,6 @@ export function answerOf(request: Request, output: unknown, beside: Fields, plac
   if (status === 'absent' && reads && !isZero(value)) {
     warnings.add('unread-field', line, { field: 'Output.Value' });
   }
-  return { status, value: value ?? null, version: versionOf('Output', fields['version'], line) };
+  const version = versionOf('Output', fields['version'], line);
+  return { ...outcome, value: value ?? null, version };
 }

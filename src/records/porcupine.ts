@@ -4,7 +4,8 @@
  * `{ClientId, Kind, Value, Id}`. Of two moments that are the same the call comes first: then both went on at
  * once, and nothing is held against them.
  */
-import type { HistoryBuilder, RawEvent, Said } from './builder.ts';
+import { HistoryBuilder } from './builder.ts';
+import type { RawEvent, Said } from './builder.ts';
 import {
   answerOf,
   fieldsOf,
@@ -51,7 +52,7 @@ interface Operation {
 const UNANSWERED: Answer = { status: 'unknown', value: null, version: undefined };
 
 export class PorcupineHistory {
-  private readonly builder: HistoryBuilder;
+  readonly builder: HistoryBuilder;
   private readonly operations: Operation[] = [];
   /** By `Id`: calls that have not returned. */
   private readonly open = new Map<string, Operation>();
@@ -81,7 +82,8 @@ export class PorcupineHistory {
       return;
     }
     operation.answer = answerOf(operation.request, output, fields, place);
-    if (operation.answer.status === 'unknown') return;
+    const { status, ifAnswered } = operation.answer;
+    if (status === 'unknown' && !ifAnswered) return;
     operation.to = momentOf('Return', end, line);
     if (compared(operation.to, operation.from) < 0) throw new RecordError('returns-first', line);
   }
@@ -143,6 +145,17 @@ export class PorcupineHistory {
     moments.sort((a, b) => compared(a.at, b.at) || Number(a.ends) - Number(b.ends));
     for (const { event, line } of moments) this.builder.add(event, line);
     return { independent: false, ...(isVersioned && { model: 'cas-strict', init: null }) };
+  }
+
+  /** The same history with every ambiguous status taken for an answer; null: it has none. */
+  ifAnswered(): PorcupineHistory | null {
+    if (!this.operations.some(({ answer }) => answer.ifAnswered)) return null;
+    const other = new PorcupineHistory(new HistoryBuilder());
+    for (const { answer, ...rest } of this.operations) {
+      const { ifAnswered: status = answer.status, value, version } = answer;
+      other.operations.push({ ...rest, answer: { status, value, version } });
+    }
+    return other;
   }
 
   private warnOfAssumptions(): void {

@@ -13,6 +13,8 @@ export type ReadRecord = { readonly id: string; readonly line: number } & (
       readonly kind: 'history';
       /** The line of each event; null: they all stand on one. */
       readonly lines: readonly number[] | null;
+      /** Where statuses are ambiguous: the history in which they are answers, not unknown outcomes. */
+      readonly ifAnswered?: ReadRecord;
     })
   | { readonly kind: 'transactions'; readonly sessions: readonly (readonly Transaction[])[] }
   | { readonly kind: 'broken'; readonly problem: RecordProblem }

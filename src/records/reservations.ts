@@ -1,5 +1,5 @@
 /** What a verdict on a history does not say by itself. */
-import { judgeConvergence, judgeLinearizable } from '../engine/index.ts';
+import { firstUnder, judgeConvergence, judgeLinearizable } from '../engine/index.ts';
 import type {
   ConvergenceJudgement,
   Judgement,
@@ -7,10 +7,12 @@ import type {
   RecordedEvent,
   RecordedHistory,
   RecordedModel,
+  Verdict,
 } from '../engine/index.ts';
+import type { Beginning } from './initial.ts';
 import { isTransaction, misfit } from './models.ts';
 import { shown } from './problem.ts';
-import { warning } from './warnings.ts';
+import { warning, Warnings } from './warnings.ts';
 import type { RecordWarning } from './warnings.ts';
 
 /** To a strict register a refused cas is an answer too. */
@@ -23,22 +25,41 @@ const READS: readonly unknown[] = ['read', 'r', 'get', 'dequeue', 'drain'];
 const isRead = ({ f, value }: RecordedEvent): boolean =>
   READS.includes(f) || (isTransaction(value) && value.some(([step]) => READS.includes(step)));
 
-/** Of a history that was found ok: what that rests on. */
+/** Where the verdict rests on a guess at an initial value: one that was accepted, or one that was rejected. */
+export function initialWarnings(
+  beginnings: readonly Beginning[],
+  init: unknown,
+  verdict: Verdict,
+): readonly RecordWarning[] {
+  const warnings = new Warnings();
+  for (const { key, value, isRejected } of beginnings.flatMap(({ doubts = [] }) => doubts)) {
+    const parameters = { what: shown(key === null ? value : { [key]: value }) };
+    const isChosen = JSON.stringify(firstUnder(init, key)) === JSON.stringify(value);
+    if (isRejected && verdict === 'violated') warnings.add('initial-rejected', null, parameters);
+    if (isChosen && verdict === 'ok') warnings.add('initial-of-other-key', null, parameters);
+  }
+  return warnings.all;
+}
+
+/** Of a history that was not found violated: what that rests on. */
 export function answerWarnings(
   history: RecordedHistory,
   judgement: Judgement | ConvergenceJudgement,
   options: JudgeOptions,
 ): readonly RecordWarning[] {
+  if ('divergence' in judgement && judgement.why === 'behind') {
+    return [warning('behind', { processes: shown(judgement.behind.join(', ')) })];
+  }
   if (judgement.verdict !== 'ok') return [];
   if (!isAnswered(history)) return [warning('no-answers')];
   const reads = history.events.filter(isRead);
   const answers = reads.filter(({ type }) => type === 'ok');
   if (reads.length > 0 && answers.length === 0) return [warning('no-reads')];
   if ('divergence' in judgement) {
-    const { unchecked: n, behind } = judgement;
+    const { unchecked: n, isDiffering } = judgement;
     return [
       ...(n > 0 ? [warning('unchecked', { n })] : []),
-      ...(behind.length > 0 ? [warning('behind', { processes: shown(behind.join(', ')) })] : []),
+      ...(isDiffering ? [warning('final-reads-differ')] : []),
     ];
   }
   if (history.model !== 'cas-jepsen' || answers.every(({ value }) => value !== null)) return [];
@@ -56,5 +77,6 @@ const WEAKER: Partial<Record<RecordedModel, RecordedModel>> = {
 export function convergentModel(history: RecordedHistory): RecordedModel | null {
   const model = WEAKER[history.model];
   if (!model || history.events.some((event) => misfit(model, event) !== null)) return null;
-  return judgeConvergence({ ...history, model }).verdict === 'ok' ? model : null;
+  const { verdict, isDiffering } = judgeConvergence({ ...history, model });
+  return verdict === 'ok' && !isDiffering ? model : null;
 }

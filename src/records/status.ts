@@ -21,6 +21,16 @@ export function statusOf(text: string): Status | null {
   return WORDS.find(([, words]) => words.test(word))?.[0] ?? null;
 }
 
+/** An HTTP status, as `200` or `"404 Not Found"`. 202 is left out: it only says that a request was queued. */
+export function httpStatusOf(text: string, isRead: boolean): Status | null {
+  const code = /^\s*(\d{3})(\s|$)/.exec(text)?.[1];
+  if (code === '200' || code === '201' || code === '204') return 'ok';
+  return code === '404' && isRead ? 'absent' : null;
+}
+
+/** Whether a status that is not understood is plainly an error, as `ErrBusy` and `503` are. */
+export const isErrorText = (text: string): boolean => /^\s*(err|[45]\d\d(\s|$))/i.test(text);
+
 const MAELSTROM_NO_KEY = 20;
 
 /** Whether the `:error` of a Jepsen event says that the key did not exist. */

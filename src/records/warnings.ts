@@ -6,12 +6,16 @@ export type RecordWarningKind =
   | 'numbered-operations'
   | 'other-value'
   | 'absent-after-write'
+  | 'absent-after-read'
+  | 'initial-rejected'
+  | 'initial-of-other-key'
   | 'no-invocations'
   | 'unknown-balances'
   | 'no-answers'
   | 'no-reads'
   | 'nil-reads'
   | 'unchecked'
+  | 'final-reads-differ'
   | 'behind';
 
 export interface RecordWarning {

@@ -104,6 +104,36 @@ describe('an inferred initial value excuses no bug', () => {
     expect(verdictOf(...reads('tea', '0'), ...writes('tea', 0), ...reads('rice', '0'))).toBe('ok');
   });
 
+  const said = (events: string[], options = {}): string[] => {
+    const { judgement, warnings } = judgedText(edn(...events), options);
+    return [judgement.verdict, ...warnings.map(({ kind }) => kind)];
+  };
+  const asTable = (...steps: string[]): string[] =>
+    steps.flatMap((step) => [`0 invoke txn [${step}]`, `0 ok txn [${step}]`]);
+
+  test('a later write to another key is no mix-up', () => {
+    expect(said([...reads('rice', '6'), ...writes('tea', 6)])).toEqual(['ok']);
+    expect(said(asTable('[:read "rice" 6]', '[:write "tea" 6]'))).toEqual(['ok']);
+  });
+
+  test('a verdict that rests on whose value it was says so', () => {
+    const mixed = [...writes('tea', 6), ...reads('rice', '6')];
+    expect(said(mixed)).toEqual(['violated', 'initial-rejected']);
+    expect(said(mixed, { init: 6 })).toEqual(['ok']);
+    expect(said([...mixed, ...writes('rice', 6)])).toEqual(['ok', 'initial-of-other-key']);
+    expect(said([...mixed, ...writes('rice', 6)], { init: null })).toEqual(['violated']);
+    const table = asTable('[:write "tea" 6]', '[:read "rice" 6]', '[:write "rice" 6]');
+    expect(said(table)).toEqual(['ok', 'initial-of-other-key']);
+  });
+
+  test('a read of nil that counts as unanswered does not set the initial value', () => {
+    const [nil, two] = [reads('tea', 'nil'), reads('tea', '2')];
+    expect(said([...two, ...nil])).toEqual(['ok', 'nil-reads']);
+    expect(said([...nil, ...two], { model: 'cas-jepsen' })).toEqual(['ok', 'nil-reads']);
+    expect(said([...nil, ...two])).toEqual(['violated', 'initial-rejected']);
+    expect(said([...two, ...nil], { model: 'register' })).toEqual(['violated']);
+  });
+
   test.each([
     ['a read of nil', reads('tea', 'nil')],
     ...['[:key-does-not-exist "no"]', '[20 "no"]', ':not-found'].map((error) => [

@@ -67,7 +67,13 @@ const SETS: readonly Case[] = [
     [add(1), final(1, '[]'), final(2, '[1]')],
     ['violated', 'diverged-element'],
   ],
-  ['the same without marks', [add(1), reads(1, '[]'), reads(2, '[1]')], ['ok', 'behind']],
+  ['the same without marks', [add(1), reads(1, '[]'), reads(2, '[1]')], ['unknown', 'behind']],
+  ['behind, then caught up', [add(1), reads(1, '[]'), reads(2, '[1]'), reads(1, '[1]')], ['ok']],
+  [
+    'the same elements in two orders',
+    [add(1), add(2), reads(1, '[2 1]'), reads(2, '[1 2]')],
+    ['ok'],
+  ],
   [
     'an element that nobody added',
     [add(1), reads(1, '[7]'), reads(1, '[1]')],
@@ -88,17 +94,38 @@ const COUNTERS: readonly Case[] = [
   [
     'an unanswered addition, either way',
     [add(5), add(2, 'info'), final(1, 5), final(2, 7)],
-    ['ok'],
+    ['ok', 'final-reads-differ'],
   ],
   [
     'half of an unanswered one',
     [add(5), add(2, 'info'), final(1, 6)],
-    ['violated', 'diverged-sum'],
+    ['violated', 'no-subset-sum'],
   ],
   [
     'one replica behind at the end',
     [add(5), final(1, 0), final(2, 5)],
     ['violated', 'diverged-sum'],
+  ],
+  ['one behind, without marks', [add(5), add(3), reads(1, 3), reads(2, 8)], ['unknown', 'behind']],
+  [
+    'a sum of no subset',
+    [add(5), add(-3), reads(1, 1), final(1, 2)],
+    ['violated', 'no-subset-sum'],
+  ],
+  [
+    'a sum that needs a later addition',
+    [add(5), reads(1, 2), add(2), final(1, 7)],
+    ['violated', 'no-subset-sum'],
+  ],
+  ['fractions, which are only bounded', [add(0.5), add(2), reads(1, 1), final(1, 2.5)], ['ok']],
+  [
+    'too many sums to tell apart',
+    [
+      ...Array.from({ length: 40 }, (_, n) => add(2 ** (n + 1))),
+      reads(1, 6),
+      final(1, 2 ** 41 - 2),
+    ],
+    ['ok'],
   ],
   ['more than was ever added', [add(5), reads(1, 10), final(1, 5)], ['violated', 'unexpected-sum']],
 ];
@@ -124,6 +151,28 @@ describe.each([
     expect(JSON.parse(checkedJson([converging], en))).toMatchObject({ converges: model });
     expect(judged(edn(...cases[2]![1].flat())).converges).toBeNull();
   });
+});
+
+test.each([
+  ['a set', [add(4), add(5), reads(1, '[5]'), reads(2, '[4 5]')]],
+  ['a counter', [add(4), add(5), reads(1, 5), reads(2, 9)]],
+  ['a counter with an unanswered addition', [add(4), add(5, 'info'), reads(1, 9), reads(2, 4)]],
+])('%s whose last reads differ is not said to converge', (_, events) => {
+  const { judgement, converges } = judged(edn(...events.flat()));
+  expect([judgement.verdict, converges]).toEqual(['violated', null]);
+});
+
+test.each([
+  [
+    'absent-after-read',
+    [...done(9, 'write', '[8 1]', 'info'), '2 invoke read [8 nil]', '2 ok read [8 1]'],
+  ],
+  ['absent-after-write', [...done(9, 'write', '[8 1]', 'info'), ...done(2, 'cas', '[8 [1 2]]')]],
+])('a key that vanishes after an unanswered write is warned of: %s', (kind, events) => {
+  const absent = ['1 invoke read [8 nil]', '1 fail read [8 nil], :error [20 "no"]'];
+  const kinds = (...all: string[]) => judged(edn(...all)).warnings.map((one) => one.kind);
+  expect(kinds(...events, ...absent)).toContain(kind);
+  expect(kinds(absent[0]!, ...events, absent[1]!)).not.toContain(kind);
 });
 
 test('broadcast is a set that converges', () => {

@@ -43,6 +43,9 @@ describe.each([
     [{ Err: '' }, 'violated', 'ok'],
     [{ Success: true }, 'violated', 'ok'],
     ['OK', 'violated', 'ok'],
+    [{ Err: 0 }, 'violated', 'ok'],
+    [{ Status: 204 }, 'violated', 'ok'],
+    [{ Status: '200 OK' }, 'violated', 'ok'],
     [{ Ok: false }, 'ok', 'violated'],
     [{ status: 'aborted' }, 'ok', 'violated'],
     [false, 'ok', 'violated'],
@@ -53,7 +56,12 @@ describe.each([
     expect([reading('a'), reading('b')]).toEqual([[old], [fresh]]);
   });
 
-  test.each([{ Err: 'ErrNoKey' }, { Found: false }])('a get answered %j saw no value', (output) => {
+  test.each([
+    { Err: 'ErrNoKey' },
+    { Found: false },
+    { Status: 404 },
+    { Ok: false, Err: 'ErrNoKey' },
+  ])('a get answered %j saw no value', (output) => {
     expect(said(write(get(output), put('a')))).toEqual(['ok']);
     expect(said(write(put('a'), get(output)))).toEqual(['violated']);
   });
@@ -67,6 +75,45 @@ describe.each([
     expect(judged(write(put('a', { Applied: false }), stale)).warnings).toMatchObject([
       { kind: 'unread-field', line: 1, parameters: { field: 'Output.Applied' } },
     ]);
+  });
+
+  test.each([
+    { Ok: false, Err: 'broken pipe' },
+    { Success: false, Error: {} },
+    { Status: 'failed', Error: 'no route to host' },
+    { Ok: false, Status: 'lost' },
+    { Status: 502 },
+  ])('a put answered %j may or may not have taken effect', (output) => {
+    for (const Value of ['a', 'b']) {
+      expect(said(write(put('a'), put('b', output), get({ Value })))).toEqual([
+        'ok',
+        'unread-status',
+      ]);
+    }
+  });
+
+  test('a get that found nothing because of an unknown error is unanswered', () => {
+    const lost = get({ Found: false, Err: 'broken pipe' });
+    expect(said(write(put('a'), get({ Value: 'a' }), lost))).toEqual(['ok', 'unread-status']);
+  });
+
+  test.each([[{ Ok: false }], [null], [undefined], [{ Value: '', Status: 'served' }]])(
+    'a get answered %j is undecided only where its meaning matters',
+    (output) => {
+      const [doubtful, fresh, stale] = [get(output), get({ Value: 'a' }), get({ Value: 'z' })];
+      expect(said(write(doubtful, put('a'), fresh))).toEqual(['ok', 'unread-status']);
+      expect(said(write(put('a'), doubtful, stale))).toEqual(['violated', 'unread-status']);
+      expect(judged(write(put('a'), fresh, doubtful))).toMatchObject({
+        judgement: { verdict: 'unknown' },
+        why: 'ambiguous',
+        warnings: [{ kind: 'unread-status' }],
+      });
+    },
+  );
+
+  test('a stale read after a put with an unknown word for its status is undecided', () => {
+    const text = write(put('a'), put('b', { Status: 'stored' }), get({ Value: 'a' }));
+    expect(said(text)).toEqual(['unknown', 'unread-status']);
   });
 
   test('without any answer there is no verdict, and without any read a warning', () => {

@@ -41,6 +41,8 @@ const PORCUPINE: readonly Change[] = [
   ...[false, 'false', 0].map((Ok): Change => [{ Ok }, 'fail']),
   [{ Success: false }, 'fail'],
   [{ Status: 200 }, 'ok'],
+  [{ Status: 503 }, 'info'],
+  [{ Ok: false, Err: 'connection reset' }, 'info'],
   [{ Unknown: true }, 'info'],
 ];
 

@@ -76,6 +76,10 @@ export const en = {
   /** `at` is the event that made it so, and its line where it has one. */
   since: (p: { at: string }) => `No order is left since ${p.at}.`,
   undecided: {
+    ambiguous:
+      'It holds if the statuses that are not understood mean “unanswered”, but not if they are answers.',
+    behind:
+      'The last reads after all additions differ: a replica may have caught up later, or never.',
     unanswered: 'No operation has an answer that could be checked.',
     unsettled: 'The history ends without a read after the last addition.',
     merges: 'Its copies merge what others wrote: it is no register, and no one order is promised.',

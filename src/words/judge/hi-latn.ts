@@ -57,6 +57,10 @@ export const hiLatn: JudgeMessages = {
   about: (p) => `${p.id}: ${p.what}.`,
   since: (p) => `${p.at} ke baad koi order nahi bachta.`,
   undecided: {
+    ambiguous:
+      'Jo status samajh nahi aaye, unka matlab “jawab nahi aaya” ho toh history sahi hai; woh jawab hon toh nahi.',
+    behind:
+      'Saare adds ke baad bhi aakhri reads alag-alag hain: pata nahi peeche wala replica baad mein barabar aaya ya nahi.',
     unanswered: 'Kisi operation ka aisa jawab nahi hai jo jaancha ja sake.',
     unsettled: 'Aakhri add ke baad history mein koi read nahi hai.',
     merges:

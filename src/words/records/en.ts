@@ -76,6 +76,14 @@ export const en = {
   },
   warning: (p: { text: string }) => `Warning: ${p.text}`,
   warnings: {
+    'absent-after-read':
+      'An operation failed because its key did not exist, after a read had returned a value of that key. Failures are not checked, so this may hide a lost write.',
+    'initial-rejected': (p: { what: string }) =>
+      `${p.what} was seen before any write of it to that key. It counts as a violation, because the key was first read as nil or other keys had been given that value. If it is the initial value, give it with --init.`,
+    'initial-of-other-key': (p: { what: string }) =>
+      `${p.what} was taken for an initial value, but another key had been given that value before. The store may have mixed keys up: give the initial value with --init to check that.`,
+    'final-reads-differ':
+      'The final reads differ. Unanswered additions can explain that, but the replicas were not seen to agree.',
     'unread-field': (p: { field: string }) =>
       `The field ${p.field} is not understood and was ignored. If it changes what an operation means, the verdict may be wrong.`,
     'unread-status': (p: { status: string }) =>
@@ -130,6 +138,10 @@ export const en = {
     converges: (p: { model: string }) =>
       `Its replicas do converge. If that is all the system promises, as in Maelstrom’s workloads, check it with --model ${p.model}.`,
     unknown: {
+      ambiguous:
+        'not decided, which is no yes. It holds if the statuses that are not understood mean “unanswered”, but not if they are answers.',
+      behind:
+        'not decided, which is no yes. The last reads after all additions differ: a replica may have caught up later, or never.',
       unanswered: 'not decided, which is no yes. No operation has an answer that could be checked.',
       unsettled:
         'not decided, which is no yes. The history ends without a read after the last addition.',
@@ -224,6 +236,8 @@ export const en = {
     missed: (p: { from: string; to: string; reader: string }) =>
       `${p.reader} had to see ${p.from} and still read what ${p.to} had written`,
     flaws: {
+      'no-subset-sum': (p: { a: string }) =>
+        `No subset of the additions made by then sums to the answer of ${p.a}.`,
       'unexpected-element': (p: { a: string; value: string }) =>
         `${p.a} shows ${p.value}, which nobody had added.`,
       'diverged-element': (p: { a: string; value: string }) =>

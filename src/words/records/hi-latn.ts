@@ -65,6 +65,14 @@ export const hiLatn: RecordMessages = {
   },
   warning: (p) => `Dhyan dein: ${p.text}`,
   warnings: {
+    'absent-after-read':
+      'Ek operation key na milne se fail hua, jabki ek read us key ki value dikha chuka tha. Fail hue operations jaanche nahi jaate, isliye koi khoya hua write chhup sakta hai.',
+    'initial-rejected': (p) =>
+      `${p.what} us key par likhe jaane se pehle hi dikh gaya. Isko violation maana gaya, kyunki key ka pehla read nil tha ya yeh value doosri keys par likhi gayi thi. Agar yahi initial value hai, toh --init se dijiye.`,
+    'initial-of-other-key': (p) =>
+      `${p.what} ko initial value maana gaya, par yeh value pehle doosri key par likhi ja chuki thi. Ho sakta hai store ne keys mila di hon: jaanchne ke liye initial value --init se dijiye.`,
+    'final-reads-differ':
+      'Aakhri reads alag-alag hain. Wajah bina jawab wale adds ho sakte hain, par replicas ek jaise nahi dikhe.',
     'unread-field': (p) =>
       `Field ${p.field} samajh nahi aayi, isliye chhod di gayi. Usse operation ka matlab badalta ho, toh faisla galat ho sakta hai.`,
     'unread-status': (p) =>
@@ -117,6 +125,10 @@ export const hiLatn: RecordMessages = {
     converges: (p) =>
       `Iske replicas converge zaroor karte hain. System ka vaada itna hi ho, jaise Maelstrom ke workloads mein, toh --model ${p.model} se jaanchiye.`,
     unknown: {
+      ambiguous:
+        'faisla nahi hua. Isko haan mat samajhiye. Jo status samajh nahi aaye, unka matlab “jawab nahi aaya” ho toh history sahi hai; woh jawab hon toh nahi.',
+      behind:
+        'faisla nahi hua. Isko haan mat samajhiye. Saare adds ke baad bhi aakhri reads alag-alag hain: pata nahi peeche wala replica baad mein barabar aaya ya nahi.',
       unanswered:
         'faisla nahi hua. Isko haan mat samajhiye. Kisi operation ka aisa jawab nahi hai jo jaancha ja sake.',
       unsettled:
@@ -202,6 +214,8 @@ export const hiLatn: RecordMessages = {
     missed: (p) =>
       `${p.reader} ko ${p.from} dikhna chahiye tha, phir bhi usne wahi padha jo ${p.to} ne likha tha`,
     flaws: {
+      'no-subset-sum': (p) =>
+        `Tab tak ke adds mein se koi bhi chuniye, unka total ${p.a} ka jawab nahi banta.`,
       'unexpected-element': (p) => `${p.a} mein ${p.value} dikha, jo kisi ne joda hi nahi tha.`,
       'diverged-element': (p) =>
         `${p.a} aakhri read hai aur usmein ${p.value} nahi hai, jo uske shuru hone se pehle set mein tha.`,

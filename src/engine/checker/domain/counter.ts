@@ -10,7 +10,7 @@ import type { Breach, Invariant } from './invariant.ts';
 type Operations = readonly RecordedOperation[];
 
 /** How many sums of unknown additions are told apart before only their bounds count. */
-const SUMS = 1000;
+export const SUMS = 1000;
 
 export function judgeCounter(init: number, operations: Operations): Invariant<'counter'> {
   const reads = answersOf(operations).filter(({ f }) => f === 'read');
