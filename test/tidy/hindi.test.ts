@@ -48,7 +48,7 @@ const RULES: readonly Rule[] = [
   hi('रो', 'weep: पंक्ति', 'रो के नाम'),
   latn('notes?', 'a banknote: hint, anti-entropy', 'Copies apne notes mila rahi hain'),
   latn(
-    '(?<!Raft )log(?! file| entr)',
+    '(?<!Raft |Event )log(?! file| entr)',
     'people: Raft log, or users and sab',
     'Naye leader ke log ne badal diya',
   ),
