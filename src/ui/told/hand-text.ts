@@ -68,7 +68,7 @@ export function handText(tongue: HandTongue, told: Told, hand: Hand | Interventi
       return says.members({ places: list(hand.hosts.map(nameOf), tongue.words.and) });
     case 'switch':
       if (typeof says.switch === 'string') return says.switch;
-      return says.switch({ rule: tongue.words.rules[hand.mode].name });
+      return says.switch({ rule: tongue.words.rules[hand.mode].term });
     case 'cut':
     case 'heal':
       return told === 'nothing'

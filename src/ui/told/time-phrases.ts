@@ -78,7 +78,7 @@ export function futureName(tongue: TimeTongue, onScreen: Run, future: Left): str
       const rule = ruleOf(run) ?? 'cp';
       // It is its numbers: there may be several of them.
       const levels = isTuned(rule) ? levelsName(tongue, run) : null;
-      return also(levels ?? called.rule({ rule: words.rules[rule].name }));
+      return also(levels ?? called.rule({ rule: words.rules[rule].term }));
     }
     case 'settings':
       return also(numbersName(tongue, onScreen, run));

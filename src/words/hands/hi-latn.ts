@@ -8,45 +8,29 @@ import type { Ways } from './shapes.ts';
 const cablesOf = (cables: readonly string[]): string =>
   cables.length > 3 ? `${count(cables.length)} cables` : list(cables, 'aur');
 
-/** Which way, before what became of it. */
-function alongWays(ways: Ways): string {
+/** The messages in those directions, as the subject of a sentence. */
+function messagesAlong(ways: Ways): string {
   switch (ways.kind) {
     case 'one':
-      return `${ways.from} se ${ways.to} tak`;
+      return `${ways.from} se ${ways.to} jaane wale messages`;
     case 'both':
-      return `${ways.from} aur ${ways.to} ke beech`;
+      return `${ways.from} aur ${ways.to} ke beech ke messages`;
     case 'from':
-      return `${ways.from} ki har baat par`;
+      return `${ways.from} se jaane wale messages`;
     case 'to':
-      return `${ways.to} tak aane wali har baat par`;
+      return `${ways.to} tak aane wale messages`;
     case 'many':
-      return `${count(ways.count)} raaston par`;
-  }
-}
-
-/** What is said there, as the doer of a sentence. */
-function saidAlong(ways: Ways): string {
-  switch (ways.kind) {
-    case 'one':
-      return `${ways.from} se ${ways.to} tak ki baat`;
-    case 'both':
-      return `${ways.from} aur ${ways.to} ke beech ki baat`;
-    case 'from':
-      return `${ways.from} ki har baat`;
-    case 'to':
-      return `${ways.to} tak aane wali har baat`;
-    case 'many':
-      return `${count(ways.count)} raaston ki baat`;
+      return `${count(ways.count)} directions ke messages`;
   }
 }
 
 export const hiLatn: HandMessages = {
   title: 'Aur todiye',
-  means: 'Todte time bhi run chalta rehta hai. Undo = jaise hua hi na ho.',
+  means: 'Fault daalte time bhi run chalta rehta hai. Undo = jaise hua hi na ho.',
   parts: {
-    copy: 'Ek copy',
+    copy: 'Ek replica',
     cable: 'Ek cable',
-    pair: 'Kaun kisko sunta hai',
+    pair: 'Reachability',
     weather: 'Toofan',
     phone: 'Ek phone',
     message: 'Ek message',
@@ -54,66 +38,71 @@ export const hiLatn: HandMessages = {
   set: 'Lagaiye',
   partsLabel: 'Kya todna hai',
   copy: {
-    which: 'Kaun si copy',
+    which: 'Kaun sa replica',
     machine: 'Machine',
     crash: 'Crash',
     restart: 'Restart',
     crashMeans:
-      'Crash hote hi woh sab gaya jo disk par nahi tha. Restart ke baad copy disk se aage chalti hai.',
+      'Crash mein woh sab mit jaata hai jo disk par nahi tha. Restart par replica disk se recover karta hai.',
     pause: 'Pause',
     resume: 'Resume',
-    pauseMeans: 'Pause mein na sunti hai na kuch karti hai, par bhoolti nahi. Jo aaye, rukta hai.',
-    clock: 'Iski ghadi',
-    clockMeans: 'Stamp isi ghadi se lagte hain, time-out nahi.',
-    clockRight: 'sahi',
+    pauseMeans:
+      'Pause mein process ruk jaata hai, jaise lambe garbage collection mein, par memory bachi rehti hai. Aane wale messages queue mein rukte hain.',
+    clock: 'Clock skew',
+    clockMeans:
+      'Iski ghadi kitni aage ya peeche hai. Asar timestamps par hota hai, timeouts par nahi.',
+    clockRight: 'nahi',
     clockBy: 'Khud likhiye, ms mein',
-    disk: 'Iski disk',
+    disk: 'Disk latency',
     diskMeans:
-      'Disk par har write itna zyada time leta hai. Jo rakhna zaroori hai, uska jawab likhne ke baad hi jaata hai.',
+      'Har fsync mein itna zyada time lagta hai. Jo write disk par bachna zaroori hai, uska ack fsync ke baad hi jaata hai.',
     diskUsual: 'normal',
     diskBy: 'Khud likhiye, ms mein',
     look: 'Andar dekhiye',
   },
   cable: {
-    named: 'Baaki se kaat dijiye',
+    named: 'Network partition: kisko alag karna hai',
     which: 'Kaun si cable',
     cut: 'Kaatiye',
     repair: 'Repair',
-    cutMeans: 'Cut ke time jo message cable par hai, wahin khatam ho jaata hai.',
-    loss: 'Kitna kho deti hai',
-    lossMeans: 'Har 100 messages mein se itne. Jawab na aane par dobara bheje jaate hain.',
-    goneMeans: 'Har 100 messages mein se itne. Kisi ko pata nahi chalta ki kho gaye.',
+    cutMeans: 'Cable katte time jo messages us par hote hain, woh kho jaate hain.',
+    loss: 'Packet loss',
+    lossMeans:
+      'Cable itne percent messages kho deti hai. TCP ki tarah, timeout ke baad woh dobara bheje jaate hain.',
+    goneMeans:
+      'Cable itne percent messages kho deti hai. UDP ki tarah, bhejne wale ko pata nahi chalta.',
     lossBy: 'Khud likhiye, % mein',
-    lossUsual: 'kuch nahi',
-    extra: 'Har baar itna zyada time',
+    lossUsual: 'normal',
+    extra: 'Extra latency, har taraf',
     extraBy: 'Khud likhiye, ms mein',
     extraUsual: 'kuch nahi',
     table: 'Saari cables',
     name: 'Cable',
     state: 'Haalat',
-    delay: 'Delay',
+    delay: 'Latency',
     whole: 'judi',
     isCut: 'kati',
     inStorm: 'toofan mein',
     lossShort: 'Loss',
-    deed: 'Kaam',
-    choose: (p) => `${p.cable}: loss aur delay`,
+    deed: 'Action',
+    choose: (p) => `${p.cable}: packet loss aur latency`,
   },
   pair: {
-    means: 'Row bolti hai, column sunta hai. Dabane se woh ek raasta band hota hai ya khulta hai.',
-    grid: 'Kaun kisko sunta hai',
-    corner: 'bole ↓ sune →',
+    means:
+      'Row bhejti hai, column ko milta hai. Dabane se sirf woh ek direction band hoti ya khulti hai: asymmetric partition.',
+    grid: 'Kaun kis tak pahunchta hai',
+    corner: 'bheje ↓ paaye →',
     press: 'Dabane par',
     blocks: 'block karna',
-    blocksMeans: 'Us raaste ka message pahunchte hi khatam ho jaata hai.',
+    blocksMeans: 'Us direction ke messages pahunchte hi drop ho jaate hain.',
     holds: 'rokna',
-    holdsMeans: 'Us raaste ki baat rukti hai, aur aapke chhodne par pahunchti hai.',
-    says: (p) => `${p.place} ki har baat`,
-    heard: (p) => `${p.place} jo bhi sunta hai`,
+    holdsMeans: 'Us direction ke messages ruke rehte hain, aur aapke chhodne par pahunchte hain.',
+    says: (p) => `${p.place} se jaane wale saare messages`,
+    heard: (p) => `${p.place} tak aane wale saare messages`,
     cell: ({ from, to, shown }) => {
       switch (shown) {
         case 'hears':
-          return `${to} sunta hai ${from} ko`;
+          return `${from} se ${to}: reachable`;
         case 'blocked':
           return `${from} se ${to}: block`;
         case 'held':
@@ -121,17 +110,17 @@ export const hiLatn: HandMessages = {
         case 'both':
           return `${from} se ${to}: block, aur roka hua`;
         case 'cut':
-          return `${from} se ${to}: koi cable nahi bachi`;
+          return `${from} se ${to}: koi raasta nahi`;
         case 'still':
           return `${from} se ${to}: ek band ya pause hai`;
       }
     },
     legend: {
-      hears: 'sunta hai',
+      hears: 'reachable',
       blocked: 'block',
       held: 'roka hua',
       both: 'block aur roka hua',
-      cut: 'cable nahi bachi',
+      cut: 'raasta nahi',
       still: 'band ya pause',
     },
     two: 'Do jagahon ke beech',
@@ -143,13 +132,13 @@ export const hiLatn: HandMessages = {
   },
   weather: {
     means:
-      'Toofan mein paar hone ka time teen guna, 5 % zyada loss, aur connection beech-beech mein tootta hai. Scenario ne cable ki bandwidth tay ki ho, toh uska 60 % hi bachta hai.',
+      'Toofan mein cable ki latency teen guna hoti hai, packet loss 5 % badhta hai, aur connection beech-beech mein tootta hai. Agar scenario ne bandwidth tay ki ho, toh uska 60 % hi bachta hai.',
     lasts: 'Kitni der',
     take: 'Map par le jaiye',
     over: (p) => (p.cables.length === 0 ? 'Neeche koi cable nahi' : `Neeche ${cablesOf(p.cables)}`),
     tool: 'Toofan',
-    toolHelp: 'Arrow se hilaiye, Enter se barsaiye, Escape se hataiye.',
-    here: 'Yahin barse',
+    toolHelp: 'Toofan ko arrow keys se hilaiye, Enter se shuru kijiye, Escape se hataiye.',
+    here: 'Yahin shuru kijiye',
     leave: 'Rehne dijiye',
     nowOver: (p) => `${p.cable}: ${amount(p.left)} baaki`,
     none: 'Abhi koi toofan nahi.',
@@ -158,21 +147,23 @@ export const hiLatn: HandMessages = {
   phone: {
     which: 'Kiska phone',
     means:
-      'Roaming phone: doosri jagah jaata hai aur wahin ki copy se poochta hai. Map par uska pin kheench bhi sakte hain.',
+      'Roaming client: phone doosri jagah jaata hai aur wahin ke replica se poochta hai. Map par uska pin kheench bhi sakte hain.',
     usesWhich: 'Kahan hai',
     moveTo: (p) => `${p.place} bhejiye`,
     menu: (p) => `${p.who} ka phone kahan jaye`,
-    sticky: 'Ek hi copy se poochne par jo dikha, dikhta rahega; copy badalne par shayad nahi.',
+    sticky:
+      'Sticky session, yaani ek hi replica se poochne par, jo dikha woh dikhta rehta hai (monotonic reads). Replica badalne par purani value mil sakti hai.',
   },
   message: {
-    means: 'Yeh sab abhi raaste mein hain. Pehle pause kijiye; map par bhi inko daba sakte hain.',
+    means:
+      'Yeh messages abhi raaste mein hain. Pehle run pause kijiye; map par bhi inko daba sakte hain.',
     pause: 'Pause',
     list: 'Abhi raaste mein',
-    none: 'Abhi raaste mein kuch nahi hai.',
+    none: 'Abhi raaste mein koi message nahi hai.',
     rest: (p) => `Background mein aur: ${count(p.messages)}`,
     which: 'Kaun sa message?',
     drop: 'Drop kijiye',
-    double: 'Do baar bhejiye',
+    double: 'Duplicate kijiye',
     hold: 'Rokiye',
     holdFor: (p) => `${amount(p.lasts)} rokiye`,
     release: 'Jaane dijiye',
@@ -186,47 +177,47 @@ export const hiLatn: HandMessages = {
       answer: (p) => `${p.who} ke liye jawab, ${p.from} se ${p.to} tak`,
     },
     between: {
-      request: (p) => `${p.from} se ${p.to} ka sawaal`,
-      copy: (p) => `${p.from} se ${p.to} ki copy`,
-      vote: (p) => `vote ki maang, ${p.from} aur ${p.to} ke beech`,
-      answer: (p) => `${p.from} se ${p.to} ka jawab`,
-      beat: (p) => `${p.from} se ${p.to} ka heartbeat`,
-      repair: (p) => `${p.from} se ${p.to} ka repair`,
+      request: (p) => `${p.from} se ${p.to} ko request`,
+      copy: (p) => `${p.from} se ${p.to} ko replication message`,
+      vote: (p) => `${p.from} aur ${p.to} ke beech election message`,
+      answer: (p) => `${p.from} se ${p.to} ko jawab`,
+      beat: (p) => `${p.from} se ${p.to} ko heartbeat`,
+      repair: (p) => `${p.from} se ${p.to} ko repair message`,
     },
     serving: (p) => `${p.what} (${p.who} ke liye)`,
     notHere: (p) => `Is system mein nahi: ${p.what}`,
     inVain: (p) =>
-      `Is rule mein nahi: yahan aisa message hai hi nahi, ya pehle hi pahunch chuka tha. Message: ${p.what}.`,
+      `Is mode mein koi asar nahi: yahan aisa message hai hi nahi, ya pehle hi pahunch chuka tha. Message: ${p.what}.`,
   },
   now: {
-    title: 'Abhi kya toota hai',
+    title: 'Abhi lage faults',
     nothing:
-      'Cables ke siva kuch nahi: saari copies chal rahi hain, aur sab ek doosre ko sun sakte hain.',
+      'Cables par jo dikhta hai uske siva koi nahi: saare replicas chal rahe hain, aur koi direction block nahi hai.',
     end: (p) => `${p.what}: ${p.how}`,
     crashed: (p) => `${p.place} band hai`,
     paused: (p) =>
       p.waiting === 0
         ? `${p.place} pause par hai`
         : `${p.place} pause par hai · ruke messages: ${count(p.waiting)}`,
-    clock: (p) => `${p.place} ki ghadi ${signed(p.by)}`,
+    clock: (p) => `${p.place}: clock skew ${signed(p.by)}`,
     disk: (p) => `${p.place} ki disk +${amount(p.by)}`,
-    loss: (p) => `${p.cable}: ${share(p.share)} loss`,
+    loss: (p) => `${p.cable}: ${share(p.share)} packet loss`,
     extra: (p) => `${p.cable} +${amount(p.by)}`,
     cut: (p) => `${p.cable} kati hai`,
     storm: (p) => `${p.cable} par toofan · ${amount(p.left)} baaki`,
-    blocked: (p) => `Block: ${alongWays(p.ways)}`,
-    held: (p) => `Roka hua: ${alongWays(p.ways)}`,
+    blocked: (p) => `Block: ${messagesAlong(p.ways)}`,
+    held: (p) => `Ruke hue: ${messagesAlong(p.ways)}`,
     moved: (p) => `${p.who} ka phone ghar se door: ${p.place} par`,
     back: 'Wapas ghar',
     right: 'Sahi kijiye',
-    asUsual: 'Normal',
+    asUsual: 'Normal kijiye',
     open: 'Kholiye',
   },
   mute: {
-    dumb: 'sunta hai, bol nahi sakta',
-    deaf: 'bolta hai, sun nahi sakta',
-    alone: 'na bol sakta, na sun sakta',
-    someDeaf: (p) => `${p.of} mein se ${p.count} isko nahi ${p.count === 1 ? 'sunta' : 'sunte'}`,
+    dumb: 'sirf receive, send nahi',
+    deaf: 'sirf send, receive nahi',
+    alone: 'na send, na receive',
+    someDeaf: (p) => `${p.of} mein se ${p.count} tak pahunch nahi`,
   },
   tag: {
     clock: (p) => signed(p.by),
@@ -238,7 +229,7 @@ export const hiLatn: HandMessages = {
   more: (p) => `${p.thing}: aur options`,
   menu: (p) => `${p.thing} ke saath kya karna hai`,
   deeds: {
-    clockAhead: (p) => `Ghadi +${amount(p.by)}`,
+    clockAhead: (p) => `Clock skew +${amount(p.by)}`,
     clockRight: 'Ghadi sahi kijiye',
     diskSlow: (p) => `Disk +${amount(p.by)}`,
     diskUsual: 'Disk normal',
@@ -246,22 +237,23 @@ export const hiLatn: HandMessages = {
     heard: 'Bhejna chalu',
     deaf: 'Receive band',
     hearing: 'Receive chalu',
-    lose: (p) => `${share(p.share)} loss`,
-    loseNothing: 'Loss band',
-    slow: (p) => `${amount(p.by)} dheemi`,
-    quick: 'Normal speed',
+    lose: (p) => `Packet loss ${share(p.share)}`,
+    loseNothing: 'Packet loss band',
+    slow: (p) => `Latency +${amount(p.by)}`,
+    quick: 'Latency normal',
     storm: (p) => `${amount(p.lasts)} ka toofan`,
   },
   switchNow: {
-    lead: 'Run chalta rahega, naye rule ke saath. Har copy apne paas jo hai usi se shuru karegi; iske liye cut ke paar kuch nahi jaata.',
+    lead: 'Run naye mode mein chalta rahega. Har replica apne paas ke data se shuru karega; mode badalne se partition ke paar koi data nahi jaata.',
     to: (p) => `Ab se: ${p.rule}`,
-    other: 'Page par rule chunna kuch aur karta hai: wahi cuts aur taps shuru se phir chalte hain.',
+    other:
+      'Page par mode chunna alag baat hai: tab wahi requests aur cuts shuru se phir chalte hain.',
   },
   done: {
-    crash: (p) => `${p.place} crash: jo disk par nahi tha, gaya.`,
-    restart: (p) => `${p.place} phir chal pada, disk par jo tha usse.`,
-    pause: (p) => `${p.place} pause: na sunta hai na kuch karta hai, bhoolta kuch nahi.`,
-    resume: (p) => `${p.place} phir chal raha hai. Jo ruka tha, ab aata hai.`,
+    crash: (p) => `${p.place} crash hua: jo data disk par nahi tha, woh mit gaya.`,
+    restart: (p) => `${p.place} restart hua, aur disk ke data se phir chal raha hai.`,
+    pause: (p) => `${p.place} pause par hai: kuch nahi karta, par memory bachi hai.`,
+    resume: (p) => `${p.place} phir chal raha hai. Ruke hue messages ab pahunchte hain.`,
     skew: (p) =>
       p.offset === 0
         ? `${p.place} ki ghadi phir sahi hai.`
@@ -269,54 +261,28 @@ export const hiLatn: HandMessages = {
     disk: (p) =>
       p.by === 0
         ? `${p.place} ki disk phir normal hai.`
-        : `${p.place} ki disk par likhne mein ab ${amount(p.by)} zyada lagta hai.`,
+        : `${p.place} par har fsync mein ab ${amount(p.by)} zyada lagta hai.`,
     loss: (p) =>
       p.share === 0
-        ? `${p.cable} ab kuch nahi khoti.`
-        : `${p.cable} ab ${share(p.share)} messages kho deti hai.`,
+        ? `${p.cable} par ab packet loss nahi hai.`
+        : `${p.cable} par ab ${share(p.share)} packet loss hai.`,
     extra: (p) =>
       p.by === 0
-        ? `${p.cable} phir normal speed par hai.`
-        : `${p.cable} paar karne mein ab ${amount(p.by)} zyada lagta hai.`,
-    block: ({ ways }) => {
-      switch (ways.kind) {
-        case 'one':
-          return `${ways.to} ab ${ways.from} ko nahi sunta.`;
-        case 'both':
-          return `${ways.from} aur ${ways.to} ab ek doosre ko nahi sunte.`;
-        case 'from':
-          return `${ways.from} ko ab koi nahi sunta.`;
-        case 'to':
-          return `${ways.to} ab kisi ko nahi sunta.`;
-        case 'many':
-          return `Ab ${count(ways.count)} raaste block hain.`;
-      }
-    },
-    unblock: ({ ways }) => {
-      switch (ways.kind) {
-        case 'one':
-          return `${ways.to} phir ${ways.from} ko sun sakta hai.`;
-        case 'both':
-          return `${ways.from} aur ${ways.to} phir ek doosre ko sun sakte hain.`;
-        case 'from':
-          return `${ways.from} ko phir sab sun sakte hain.`;
-        case 'to':
-          return `${ways.to} phir sabko sun sakta hai.`;
-        case 'many':
-          return `${count(ways.count)} raaste phir khule hain.`;
-      }
-    },
-    hold: (p) => `${saidAlong(p.ways)} ab rukti hai. Khota kuch nahi.`,
-    release: (p) => `${saidAlong(p.ways)} jo ruki thi, ab pahunchti hai.`,
+        ? `${p.cable} ki latency phir normal hai.`
+        : `${p.cable} ki latency ab ${amount(p.by)} zyada hai.`,
+    block: (p) => `${messagesAlong(p.ways)} ab block hain.`,
+    unblock: (p) => `${messagesAlong(p.ways)} ab block nahi hain.`,
+    hold: (p) => `${messagesAlong(p.ways)} ab ruke rahenge. Koi khoyega nahi.`,
+    release: (p) => `${messagesAlong(p.ways)} chhod diye: ab pahunch rahe hain.`,
     storm: (p) => `${cablesOf(p.cables)} par ${amount(p.lasts)} ka toofan.`,
-    move: (p) => `${p.who} ka phone ab ${p.place} par hai aur wahin ki copy se poochta hai.`,
+    move: (p) => `${p.who} ka phone ab ${p.place} par hai aur wahin ke replica se poochta hai.`,
     drop: (p) => `Drop hua: ${p.what}. Koi isko dobara nahi bhejega.`,
     double: (p) => `Message do baar bheja: ${p.what}.`,
     holdOne: (p) => `Message roka: ${p.what}. Jahan pahunchega, wahin rukega.`,
     holdFor: (p) => `Message ${amount(p.lasts)} roka: ${p.what}. Jahan pahunchega, wahin rukega.`,
     releaseOne: (p) => `Message jaane diya: ${p.what}.`,
-    members: (p) => `Ab se yeh tay karenge: ${p.places}.`,
-    switch: (p) => `Ab se rule: ${p.rule}.`,
+    members: (p) => `Membership change: ab voters honge ${p.places}.`,
+    switch: (p) => `Ab se mode: ${p.rule}.`,
     answer: (p) => `${p.who} ko agla jawab machine nahi, aap denge.`,
     home: (p) => `${p.who} ka phone phir ghar par hai: ${p.place}.`,
   },
@@ -326,20 +292,20 @@ export const hiLatn: HandMessages = {
     pause: (p) => `${p.place} abhi chal hi nahi raha: pause karne ko kuch nahi.`,
     resume: (p) => `${p.place} pause par nahi hai: resume karne ko kuch nahi.`,
     skew: (p) => `${p.place} ki ghadi pehle se aisi hai.`,
-    disk: (p) => `${p.place} ki disk pehle se aisi hai.`,
-    loss: (p) => `${p.cable} pehle se utna hi khoti hai.`,
-    extra: (p) => `${p.cable} mein pehle se utna hi time lagta hai.`,
+    disk: (p) => `${p.place} ki disk latency pehle se itni hi hai.`,
+    loss: (p) => `${p.cable} par pehle se itna hi packet loss hai.`,
+    extra: (p) => `${p.cable} ki latency pehle se itni hi hai.`,
     cut: (p) => `Pehle se kati: ${cablesOf(p.cables)}.`,
     heal: (p) => `${cablesOf(p.cables)} mein repair karne ko kuch nahi.`,
-    block: (p) => `${alongWays(p.ways)} pehle se block hai.`,
-    unblock: (p) => `${alongWays(p.ways)} kuch block nahi hai.`,
-    hold: (p) => `${alongWays(p.ways)} pehle se roka hua hai.`,
-    release: (p) => `${alongWays(p.ways)} kuch roka hua nahi hai.`,
+    block: (p) => `${messagesAlong(p.ways)} pehle se block hain.`,
+    unblock: (p) => `${messagesAlong(p.ways)} block nahi hain.`,
+    hold: (p) => `${messagesAlong(p.ways)} pehle se ruke hue hain.`,
+    release: (p) => `${messagesAlong(p.ways)} ruke hue nahi hain.`,
     storm: 'In cables par pehle se isse lamba toofan hai.',
     move: (p) => `${p.who} ka phone pehle se ${p.place} par hai.`,
     message: (p) => `Ab raaste mein nahi: ${p.what}.`,
-    members: 'Pehle se yahi tay karte hain.',
-    switch: 'Pehle se yahi rule hai.',
+    members: 'Pehle se yahi voters hain.',
+    switch: 'Pehle se yahi mode hai.',
     answer: (p) => `${p.who} ke liye yahi jawab pehle se taiyaar hai.`,
   },
   undone: {
@@ -349,20 +315,20 @@ export const hiLatn: HandMessages = {
     resume: (p) => `${p.place} ka resume`,
     skew: (p) => `${p.place} ki ghadi ka badlaav`,
     disk: (p) => `${p.place} ki disk ka badlaav`,
-    loss: (p) => `${p.cable} ke loss ka badlaav`,
-    extra: (p) => `${p.cable} ke delay ka badlaav`,
-    block: (p) => `${alongWays(p.ways)} block`,
-    unblock: (p) => `${alongWays(p.ways)} block hatana`,
-    hold: (p) => `${alongWays(p.ways)} rokna`,
-    release: (p) => `${alongWays(p.ways)} chhodna`,
+    loss: (p) => `${p.cable} ke packet loss ka badlaav`,
+    extra: (p) => `${p.cable} ki latency ka badlaav`,
+    block: (p) => `${messagesAlong(p.ways)} block karna`,
+    unblock: (p) => `${messagesAlong(p.ways)} unblock karna`,
+    hold: (p) => `${messagesAlong(p.ways)} rokna`,
+    release: (p) => `${messagesAlong(p.ways)} chhodna`,
     storm: (p) => `${cablesOf(p.cables)} par toofan`,
     move: (p) => `${p.who} ka ${p.place} par jaana`,
     drop: (p) => `${p.what}: drop karna`,
     double: (p) => `${p.what}: do baar bhejna`,
     holdOne: (p) => `${p.what}: rokna`,
     releaseOne: (p) => `${p.what}: jaane dena`,
-    members: 'kaun tay kare, iska badlaav',
-    switch: 'rule ka badlaav',
+    members: 'membership change',
+    switch: 'mode ka badlaav',
     answer: (p) => `${p.who} ko aapka jawab`,
   },
 };

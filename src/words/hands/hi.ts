@@ -8,45 +8,29 @@ import type { Ways } from './shapes.ts';
 const cablesOf = (cables: readonly string[]): string =>
   cables.length > 3 ? `${count(cables.length)} केबल` : list(cables, 'और');
 
-/** Which way, before what became of it. */
-function alongWays(ways: Ways): string {
+/** The messages in those directions, as the subject of a sentence. */
+function messagesAlong(ways: Ways): string {
   switch (ways.kind) {
     case 'one':
-      return `${ways.from} से ${ways.to} तक`;
+      return `${ways.from} से ${ways.to} जाने वाले मैसेज`;
     case 'both':
-      return `${ways.from} और ${ways.to} के बीच`;
+      return `${ways.from} और ${ways.to} के बीच के मैसेज`;
     case 'from':
-      return `${ways.from} की हर बात पर`;
+      return `${ways.from} से जाने वाले मैसेज`;
     case 'to':
-      return `${ways.to} तक आने वाली हर बात पर`;
+      return `${ways.to} तक आने वाले मैसेज`;
     case 'many':
-      return `${count(ways.count)} रास्तों पर`;
-  }
-}
-
-/** What is said there, as the doer of a sentence. */
-function saidAlong(ways: Ways): string {
-  switch (ways.kind) {
-    case 'one':
-      return `${ways.from} से ${ways.to} तक की बात`;
-    case 'both':
-      return `${ways.from} और ${ways.to} के बीच की बात`;
-    case 'from':
-      return `${ways.from} की हर बात`;
-    case 'to':
-      return `${ways.to} तक आने वाली हर बात`;
-    case 'many':
-      return `${count(ways.count)} रास्तों की बात`;
+      return `${count(ways.count)} दिशाओं के मैसेज`;
   }
 }
 
 export const hi: HandMessages = {
   title: 'और तोड़िए',
-  means: 'तोड़ते समय भी रन चलता रहता है। वापस = जैसे हुआ ही न हो।',
+  means: 'Fault डालते समय भी रन चलता रहता है। Undo = जैसे हुआ ही न हो।',
   parts: {
-    copy: 'एक कॉपी',
+    copy: 'एक replica',
     cable: 'एक केबल',
-    pair: 'कौन किसको सुनता है',
+    pair: 'Reachability',
     weather: 'तूफ़ान',
     phone: 'एक फ़ोन',
     message: 'एक मैसेज',
@@ -54,65 +38,67 @@ export const hi: HandMessages = {
   set: 'लगाइए',
   partsLabel: 'क्या तोड़ना है',
   copy: {
-    which: 'कौन-सी कॉपी',
+    which: 'कौन-सा replica',
     machine: 'मशीन',
     crash: 'क्रैश',
     restart: 'रीस्टार्ट',
-    crashMeans: 'क्रैश होते ही वह सब गया जो डिस्क पर नहीं था। रीस्टार्ट के बाद कॉपी डिस्क से आगे चलती है।',
+    crashMeans: 'क्रैश में वह सब मिट जाता है जो डिस्क पर नहीं था। रीस्टार्ट पर replica डिस्क से रिकवर करता है।',
     pause: 'पॉज़',
     resume: 'फिर चलाइए',
-    pauseMeans: 'पॉज़ में न सुनती है न कुछ करती है, पर भूलती नहीं। जो आए, रुकता है।',
-    clock: 'इसकी घड़ी',
-    clockMeans: 'स्टैंप इसी घड़ी से लगते हैं, टाइम-आउट नहीं।',
-    clockRight: 'सही',
+    pauseMeans:
+      'पॉज़ में प्रोसेस रुक जाता है, जैसे लंबे garbage collection में, पर मेमोरी बची रहती है। आने वाले मैसेज क़तार में रुकते हैं।',
+    clock: 'Clock skew',
+    clockMeans: 'इसकी घड़ी कितनी आगे या पीछे है। असर timestamp पर होता है, timeout पर नहीं।',
+    clockRight: 'नहीं',
     clockBy: 'ख़ुद लिखिए, ms में',
-    disk: 'इसकी डिस्क',
+    disk: 'डिस्क की latency',
     diskMeans:
-      'डिस्क पर हर बार लिखने में इतना ज़्यादा समय लगता है। जो रखना ज़रूरी है, उसका जवाब लिखने के बाद ही जाता है।',
+      'हर fsync में इतना ज़्यादा समय लगता है। जो write डिस्क पर बचना ज़रूरी है, उसका ack fsync के बाद ही जाता है।',
     diskUsual: 'नॉर्मल',
     diskBy: 'ख़ुद लिखिए, ms में',
     look: 'अंदर देखिए',
   },
   cable: {
-    named: 'बाक़ी से काट दीजिए',
+    named: 'Network partition: किसे अलग करना है',
     which: 'कौन-सी केबल',
     cut: 'काटिए',
     repair: 'रिपेयर',
-    cutMeans: 'कटते समय जो मैसेज केबल पर है, वहीं ख़त्म हो जाता है।',
-    loss: 'कितना खो देती है',
-    lossMeans: 'हर 100 मैसेज में से इतने। जवाब न आने पर दोबारा भेजे जाते हैं।',
-    goneMeans: 'हर 100 मैसेज में से इतने। किसी को पता नहीं चलता कि खो गए।',
+    cutMeans: 'केबल कटते समय जो मैसेज उस पर होते हैं, वे खो जाते हैं।',
+    loss: 'Packet loss',
+    lossMeans: 'केबल इतने प्रतिशत मैसेज खो देती है। TCP की तरह, timeout के बाद वे दोबारा भेजे जाते हैं।',
+    goneMeans: 'केबल इतने प्रतिशत मैसेज खो देती है। UDP की तरह, भेजने वाले को पता नहीं चलता।',
     lossBy: 'ख़ुद लिखिए, % में',
-    lossUsual: 'कुछ नहीं',
-    extra: 'हर बार इतना ज़्यादा समय',
+    lossUsual: 'नॉर्मल',
+    extra: 'अतिरिक्त latency, हर तरफ़',
     extraBy: 'ख़ुद लिखिए, ms में',
     extraUsual: 'कुछ नहीं',
     table: 'सारी केबल',
     name: 'केबल',
     state: 'हालत',
-    delay: 'देरी',
+    delay: 'Latency',
     whole: 'जुड़ी',
     isCut: 'कटी',
     inStorm: 'तूफ़ान में',
-    lossShort: 'लॉस',
+    lossShort: 'Loss',
     deed: 'काम',
-    choose: (p) => `${p.cable}: लॉस और देरी`,
+    choose: (p) => `${p.cable}: packet loss और latency`,
   },
   pair: {
-    means: 'पंक्ति बोलती है, कॉलम सुनता है। दबाने से वह एक रास्ता बंद होता है या खुलता है।',
-    grid: 'कौन किसको सुनता है',
-    corner: 'बोले ↓ सुने →',
+    means:
+      'पंक्ति भेजती है, कॉलम को मिलता है। दबाने से सिर्फ़ वह एक दिशा बंद होती या खुलती है: asymmetric partition।',
+    grid: 'कौन किस तक पहुँचता है',
+    corner: 'भेजे ↓ पाए →',
     press: 'दबाने पर',
     blocks: 'ब्लॉक करना',
-    blocksMeans: 'उस रास्ते का मैसेज पहुँचते ही ख़त्म हो जाता है।',
+    blocksMeans: 'उस दिशा के मैसेज पहुँचते ही ड्रॉप हो जाते हैं।',
     holds: 'रोकना',
-    holdsMeans: 'उस रास्ते की बात रुकती है, और आपके छोड़ने पर पहुँचती है।',
-    says: (p) => `${p.place} की हर बात`,
-    heard: (p) => `${p.place} जो भी सुनता है`,
+    holdsMeans: 'उस दिशा के मैसेज रुके रहते हैं, और आपके छोड़ने पर पहुँचते हैं।',
+    says: (p) => `${p.place} से जाने वाले सारे मैसेज`,
+    heard: (p) => `${p.place} तक आने वाले सारे मैसेज`,
     cell: ({ from, to, shown }) => {
       switch (shown) {
         case 'hears':
-          return `${to} सुनता है ${from} को`;
+          return `${from} से ${to}: reachable`;
         case 'blocked':
           return `${from} से ${to}: ब्लॉक`;
         case 'held':
@@ -120,17 +106,17 @@ export const hi: HandMessages = {
         case 'both':
           return `${from} से ${to}: ब्लॉक, और रोका हुआ`;
         case 'cut':
-          return `${from} से ${to}: कोई केबल नहीं बची`;
+          return `${from} से ${to}: कोई रास्ता नहीं`;
         case 'still':
           return `${from} से ${to}: एक बंद या पॉज़ है`;
       }
     },
     legend: {
-      hears: 'सुनता है',
+      hears: 'reachable',
       blocked: 'ब्लॉक',
       held: 'रोका हुआ',
       both: 'ब्लॉक और रोका हुआ',
-      cut: 'केबल नहीं बची',
+      cut: 'रास्ता नहीं',
       still: 'बंद या पॉज़',
     },
     two: 'दो जगहों के बीच',
@@ -142,13 +128,13 @@ export const hi: HandMessages = {
   },
   weather: {
     means:
-      'तूफ़ान में पार होने का समय तीन गुना, 5 % ज़्यादा लॉस, और कनेक्शन बीच-बीच में टूटता है। सिनेरियो ने केबल की बैंडविड्थ तय की हो, तो उसका 60 % ही बचता है।',
+      'तूफ़ान में केबल की latency तीन गुना होती है, packet loss 5 % बढ़ता है, और कनेक्शन बीच-बीच में टूटता है। अगर सिनेरियो ने बैंडविड्थ तय की हो, तो उसका 60 % ही बचता है।',
     lasts: 'कितनी देर',
     take: 'मैप पर ले जाइए',
     over: (p) => (p.cables.length === 0 ? 'नीचे कोई केबल नहीं' : `नीचे ${cablesOf(p.cables)}`),
     tool: 'तूफ़ान',
-    toolHelp: 'ऐरो से हिलाइए, Enter से बरसाइए, Escape से हटाइए।',
-    here: 'यहीं बरसे',
+    toolHelp: 'तूफ़ान को ऐरो बटन से हिलाइए, Enter से शुरू कीजिए, Escape से हटाइए।',
+    here: 'यहीं शुरू कीजिए',
     leave: 'रहने दीजिए',
     nowOver: (p) => `${p.cable}: ${amount(p.left)} बाक़ी`,
     none: 'अभी कोई तूफ़ान नहीं।',
@@ -156,21 +142,23 @@ export const hi: HandMessages = {
   },
   phone: {
     which: 'किसका फ़ोन',
-    means: 'रोमिंग फ़ोन: दूसरी जगह जाता है और वहीं की कॉपी से पूछता है। मैप पर उसका पिन खींच भी सकते हैं।',
+    means:
+      'रोमिंग क्लाइंट: फ़ोन दूसरी जगह जाता है और वहीं के replica से पूछता है। मैप पर उसका पिन खींच भी सकते हैं।',
     usesWhich: 'कहाँ है',
     moveTo: (p) => `${p.place} भेजिए`,
     menu: (p) => `${p.who} का फ़ोन कहाँ जाए`,
-    sticky: 'एक ही कॉपी से पूछने पर जो दिखा, दिखता रहेगा; कॉपी बदलने पर शायद नहीं।',
+    sticky:
+      'Sticky session, यानी एक ही replica से पूछने पर, जो दिखा वह दिखता रहता है (monotonic reads)। Replica बदलने पर पुरानी वैल्यू मिल सकती है।',
   },
   message: {
-    means: 'ये सब अभी रास्ते में हैं। पहले रन रोकिए; मैप पर भी इन्हें दबा सकते हैं।',
+    means: 'ये मैसेज अभी रास्ते में हैं। पहले रन रोकिए; मैप पर भी इन्हें दबा सकते हैं।',
     pause: 'रोकिए',
     list: 'अभी रास्ते में',
-    none: 'अभी रास्ते में कुछ नहीं है।',
+    none: 'अभी रास्ते में कोई मैसेज नहीं है।',
     rest: (p) => `बैकग्राउंड में और: ${count(p.messages)}`,
     which: 'कौन सा मैसेज?',
     drop: 'ड्रॉप कीजिए',
-    double: 'दो बार भेजिए',
+    double: 'डुप्लिकेट कीजिए',
     hold: 'रोकिए',
     holdFor: (p) => `${amount(p.lasts)} रोकिए`,
     release: 'जाने दीजिए',
@@ -184,78 +172,79 @@ export const hi: HandMessages = {
       answer: (p) => `${p.who} के लिए जवाब, ${p.from} से ${p.to} तक`,
     },
     between: {
-      request: (p) => `${p.from} से ${p.to} का सवाल`,
-      copy: (p) => `${p.from} से ${p.to} की कॉपी`,
-      vote: (p) => `वोट की माँग, ${p.from} और ${p.to} के बीच`,
-      answer: (p) => `${p.from} से ${p.to} का जवाब`,
-      beat: (p) => `${p.from} से ${p.to} की हार्टबीट`,
-      repair: (p) => `${p.from} से ${p.to} का रिपेयर`,
+      request: (p) => `${p.from} से ${p.to} को रिक्वेस्ट`,
+      copy: (p) => `${p.from} से ${p.to} को replication मैसेज`,
+      vote: (p) => `${p.from} और ${p.to} के बीच election मैसेज`,
+      answer: (p) => `${p.from} से ${p.to} को जवाब`,
+      beat: (p) => `${p.from} से ${p.to} को heartbeat`,
+      repair: (p) => `${p.from} से ${p.to} को repair मैसेज`,
     },
     serving: (p) => `${p.what} (${p.who} के लिए)`,
     notHere: (p) => `इस सिस्टम में नहीं: ${p.what}`,
-    inVain: (p) => `इस नियम में नहीं: यहाँ ऐसा मैसेज है ही नहीं, या पहले ही पहुँच चुका था। मैसेज: ${p.what}।`,
+    inVain: (p) =>
+      `इस mode में कोई असर नहीं: यहाँ ऐसा मैसेज है ही नहीं, या पहले ही पहुँच चुका था। मैसेज: ${p.what}।`,
   },
   now: {
-    title: 'अभी क्या टूटा है',
-    nothing: 'केबल के सिवा कुछ नहीं: सारी कॉपी चल रही हैं, और सब एक-दूसरे को सुन सकते हैं।',
+    title: 'अभी लगे fault',
+    nothing: 'केबलों पर जो दिखता है उसके सिवा कोई नहीं: सारे replica चल रहे हैं, और कोई दिशा ब्लॉक नहीं है।',
     end: (p) => `${p.what}: ${p.how}`,
     crashed: (p) => `${p.place} बंद है`,
     paused: (p) =>
       p.waiting === 0 ? `${p.place} पॉज़ पर है` : `${p.place} पॉज़ पर है · रुके मैसेज: ${count(p.waiting)}`,
-    clock: (p) => `${p.place} की घड़ी ${signed(p.by)}`,
+    clock: (p) => `${p.place}: clock skew ${signed(p.by)}`,
     disk: (p) => `${p.place} की डिस्क +${amount(p.by)}`,
-    loss: (p) => `${p.cable}: ${share(p.share)} लॉस`,
+    loss: (p) => `${p.cable}: ${share(p.share)} packet loss`,
     extra: (p) => `${p.cable} +${amount(p.by)}`,
     cut: (p) => `${p.cable} कटी है`,
     storm: (p) => `${p.cable} पर तूफ़ान · ${amount(p.left)} बाक़ी`,
-    blocked: (p) => `ब्लॉक: ${alongWays(p.ways)}`,
-    held: (p) => `रोका हुआ: ${alongWays(p.ways)}`,
+    blocked: (p) => `ब्लॉक: ${messagesAlong(p.ways)}`,
+    held: (p) => `रुके हुए: ${messagesAlong(p.ways)}`,
     moved: (p) => `${p.who} का फ़ोन घर से दूर: ${p.place} पर`,
     back: 'वापस घर',
     right: 'सही कीजिए',
-    asUsual: 'नॉर्मल',
+    asUsual: 'नॉर्मल कीजिए',
     open: 'खोलिए',
   },
   mute: {
-    dumb: 'सुनता है, बोल नहीं सकता',
-    deaf: 'बोलता है, सुन नहीं सकता',
-    alone: 'न बोल सकता, न सुन सकता',
-    someDeaf: (p) => `${p.of} में से ${p.count} इसे नहीं ${p.count === 1 ? 'सुनता' : 'सुनते'}`,
+    dumb: 'पाता है, भेज नहीं सकता',
+    deaf: 'भेजता है, पा नहीं सकता',
+    alone: 'न भेज सकता, न पा सकता',
+    someDeaf: (p) => `${p.of} में से ${p.count} तक पहुँच नहीं`,
   },
   tag: {
     clock: (p) => signed(p.by),
     disk: (p) => `+${amount(p.by)}`,
-    loss: (p) => `${share(p.share)} लॉस`,
+    loss: (p) => `${share(p.share)} loss`,
     extra: (p) => `+${amount(p.by)}`,
     storm: 'तूफ़ान',
   },
   more: (p) => `${p.thing}: और विकल्प`,
   menu: (p) => `${p.thing} के साथ क्या करना है`,
   deeds: {
-    clockAhead: (p) => `घड़ी +${amount(p.by)}`,
+    clockAhead: (p) => `Clock skew +${amount(p.by)}`,
     clockRight: 'घड़ी सही कीजिए',
     diskSlow: (p) => `डिस्क +${amount(p.by)}`,
     diskUsual: 'डिस्क नॉर्मल',
-    dumb: 'बोलना बंद',
-    heard: 'बोलना चालू',
-    deaf: 'सुनना बंद',
-    hearing: 'सुनना चालू',
-    lose: (p) => `${share(p.share)} लॉस`,
-    loseNothing: 'लॉस बंद',
-    slow: (p) => `${amount(p.by)} धीमी`,
-    quick: 'नॉर्मल स्पीड',
+    dumb: 'भेजना बंद',
+    heard: 'भेजना चालू',
+    deaf: 'रिसीव बंद',
+    hearing: 'रिसीव चालू',
+    lose: (p) => `Packet loss ${share(p.share)}`,
+    loseNothing: 'Packet loss बंद',
+    slow: (p) => `Latency +${amount(p.by)}`,
+    quick: 'Latency नॉर्मल',
     storm: (p) => `${amount(p.lasts)} का तूफ़ान`,
   },
   switchNow: {
-    lead: 'रन चलता रहेगा, नए नियम के साथ। हर कॉपी अपने पास जो है उसी से शुरू करेगी; इसके लिए कट के पार कुछ नहीं जाता।',
+    lead: 'रन नए mode में चलता रहेगा। हर replica अपने पास के डेटा से शुरू करेगा; mode बदलने से partition के पार कोई डेटा नहीं जाता।',
     to: (p) => `अब से: ${p.rule}`,
-    other: 'पेज पर नियम चुनना कुछ और करता है: वही कट और टैप शुरू से फिर चलते हैं।',
+    other: 'पेज पर mode चुनना अलग बात है: तब वही रिक्वेस्ट और कट शुरू से फिर चलते हैं।',
   },
   done: {
-    crash: (p) => `${p.place} क्रैश: जो डिस्क पर नहीं था, गया।`,
-    restart: (p) => `${p.place} फिर चल पड़ा, डिस्क पर जो था उससे।`,
-    pause: (p) => `${p.place} पॉज़: न सुनता है न कुछ करता है, भूलता कुछ नहीं।`,
-    resume: (p) => `${p.place} फिर चल रहा है। जो रुका था, अब आता है।`,
+    crash: (p) => `${p.place} क्रैश हुआ: जो डेटा डिस्क पर नहीं था, वह मिट गया।`,
+    restart: (p) => `${p.place} रीस्टार्ट हुआ, और डिस्क के डेटा से फिर चल रहा है।`,
+    pause: (p) => `${p.place} पॉज़ पर है: कुछ नहीं करता, पर मेमोरी बची है।`,
+    resume: (p) => `${p.place} फिर चल रहा है। रुके हुए मैसेज अब पहुँचते हैं।`,
     skew: (p) =>
       p.offset === 0
         ? `${p.place} की घड़ी फिर सही है।`
@@ -263,54 +252,28 @@ export const hi: HandMessages = {
     disk: (p) =>
       p.by === 0
         ? `${p.place} की डिस्क फिर नॉर्मल है।`
-        : `${p.place} की डिस्क पर लिखने में अब ${amount(p.by)} ज़्यादा लगता है।`,
+        : `${p.place} पर हर fsync में अब ${amount(p.by)} ज़्यादा लगता है।`,
     loss: (p) =>
       p.share === 0
-        ? `${p.cable} अब कुछ नहीं खोती।`
-        : `${p.cable} अब ${share(p.share)} मैसेज खो देती है।`,
+        ? `${p.cable} पर अब packet loss नहीं है।`
+        : `${p.cable} पर अब ${share(p.share)} packet loss है।`,
     extra: (p) =>
       p.by === 0
-        ? `${p.cable} फिर नॉर्मल स्पीड पर है।`
-        : `${p.cable} पार करने में अब ${amount(p.by)} ज़्यादा लगता है।`,
-    block: ({ ways }) => {
-      switch (ways.kind) {
-        case 'one':
-          return `${ways.to} अब ${ways.from} को नहीं सुनता।`;
-        case 'both':
-          return `${ways.from} और ${ways.to} अब एक-दूसरे को नहीं सुनते।`;
-        case 'from':
-          return `${ways.from} को अब कोई नहीं सुनता।`;
-        case 'to':
-          return `${ways.to} अब किसी को नहीं सुनता।`;
-        case 'many':
-          return `अब ${count(ways.count)} रास्ते ब्लॉक हैं।`;
-      }
-    },
-    unblock: ({ ways }) => {
-      switch (ways.kind) {
-        case 'one':
-          return `${ways.to} फिर ${ways.from} को सुन सकता है।`;
-        case 'both':
-          return `${ways.from} और ${ways.to} फिर एक-दूसरे को सुन सकते हैं।`;
-        case 'from':
-          return `${ways.from} को फिर सब सुन सकते हैं।`;
-        case 'to':
-          return `${ways.to} फिर सबको सुन सकता है।`;
-        case 'many':
-          return `${count(ways.count)} रास्ते फिर खुले हैं।`;
-      }
-    },
-    hold: (p) => `${saidAlong(p.ways)} अब रुकती है। खोता कुछ नहीं।`,
-    release: (p) => `${saidAlong(p.ways)} जो रुकी थी, अब पहुँचती है।`,
+        ? `${p.cable} की latency फिर नॉर्मल है।`
+        : `${p.cable} की latency अब ${amount(p.by)} ज़्यादा है।`,
+    block: (p) => `${messagesAlong(p.ways)} अब ब्लॉक हैं।`,
+    unblock: (p) => `${messagesAlong(p.ways)} अब ब्लॉक नहीं हैं।`,
+    hold: (p) => `${messagesAlong(p.ways)} अब रुके रहेंगे। कोई खोएगा नहीं।`,
+    release: (p) => `${messagesAlong(p.ways)} छोड़ दिए: अब पहुँच रहे हैं।`,
     storm: (p) => `${cablesOf(p.cables)} पर ${amount(p.lasts)} का तूफ़ान।`,
-    move: (p) => `${p.who} का फ़ोन अब ${p.place} पर है और वहीं की कॉपी से पूछता है।`,
+    move: (p) => `${p.who} का फ़ोन अब ${p.place} पर है और वहीं के replica से पूछता है।`,
     drop: (p) => `ड्रॉप हुआ: ${p.what}। कोई इसे दोबारा नहीं भेजेगा।`,
     double: (p) => `मैसेज दो बार भेजा: ${p.what}।`,
     holdOne: (p) => `मैसेज रोका: ${p.what}। जहाँ पहुँचेगा, वहीं रुकेगा।`,
     holdFor: (p) => `मैसेज ${amount(p.lasts)} रोका: ${p.what}। जहाँ पहुँचेगा, वहीं रुकेगा।`,
     releaseOne: (p) => `मैसेज जाने दिया: ${p.what}।`,
-    members: (p) => `अब से ये तय करेंगे: ${p.places}।`,
-    switch: (p) => `अब से नियम: ${p.rule}।`,
+    members: (p) => `Membership change: अब voter होंगे ${p.places}।`,
+    switch: (p) => `अब से mode: ${p.rule}।`,
     answer: (p) => `${p.who} को अगला जवाब मशीन नहीं, आप देंगे।`,
     home: (p) => `${p.who} का फ़ोन फिर घर पर है: ${p.place}।`,
   },
@@ -320,20 +283,20 @@ export const hi: HandMessages = {
     pause: (p) => `${p.place} अभी चल ही नहीं रहा: पॉज़ करने को कुछ नहीं।`,
     resume: (p) => `${p.place} पॉज़ पर नहीं है: फिर चलाने को कुछ नहीं।`,
     skew: (p) => `${p.place} की घड़ी पहले से ऐसी है।`,
-    disk: (p) => `${p.place} की डिस्क पहले से ऐसी है।`,
-    loss: (p) => `${p.cable} पहले से उतना ही खोती है।`,
-    extra: (p) => `${p.cable} में पहले से उतना ही समय लगता है।`,
+    disk: (p) => `${p.place} की डिस्क की latency पहले से इतनी ही है।`,
+    loss: (p) => `${p.cable} पर पहले से इतना ही packet loss है।`,
+    extra: (p) => `${p.cable} की latency पहले से इतनी ही है।`,
     cut: (p) => `पहले से कटी: ${cablesOf(p.cables)}।`,
     heal: (p) => `${cablesOf(p.cables)} में रिपेयर करने को कुछ नहीं।`,
-    block: (p) => `${alongWays(p.ways)} पहले से ब्लॉक है।`,
-    unblock: (p) => `${alongWays(p.ways)} कुछ ब्लॉक नहीं है।`,
-    hold: (p) => `${alongWays(p.ways)} पहले से रोका हुआ है।`,
-    release: (p) => `${alongWays(p.ways)} कुछ रोका हुआ नहीं है।`,
+    block: (p) => `${messagesAlong(p.ways)} पहले से ब्लॉक हैं।`,
+    unblock: (p) => `${messagesAlong(p.ways)} ब्लॉक नहीं हैं।`,
+    hold: (p) => `${messagesAlong(p.ways)} पहले से रुके हुए हैं।`,
+    release: (p) => `${messagesAlong(p.ways)} रुके हुए नहीं हैं।`,
     storm: 'इन केबलों पर पहले से इससे लंबा तूफ़ान है।',
     move: (p) => `${p.who} का फ़ोन पहले से ${p.place} पर है।`,
     message: (p) => `अब रास्ते में नहीं: ${p.what}।`,
-    members: 'पहले से यही तय करते हैं।',
-    switch: 'पहले से यही नियम है।',
+    members: 'पहले से यही voter हैं।',
+    switch: 'पहले से यही mode है।',
     answer: (p) => `${p.who} के लिए यही जवाब पहले से तैयार है।`,
   },
   undone: {
@@ -343,20 +306,20 @@ export const hi: HandMessages = {
     resume: (p) => `${p.place} का फिर चलना`,
     skew: (p) => `${p.place} की घड़ी का बदलाव`,
     disk: (p) => `${p.place} की डिस्क का बदलाव`,
-    loss: (p) => `${p.cable} के लॉस का बदलाव`,
-    extra: (p) => `${p.cable} की देरी का बदलाव`,
-    block: (p) => `${alongWays(p.ways)} ब्लॉक`,
-    unblock: (p) => `${alongWays(p.ways)} ब्लॉक हटाना`,
-    hold: (p) => `${alongWays(p.ways)} रोकना`,
-    release: (p) => `${alongWays(p.ways)} छोड़ना`,
+    loss: (p) => `${p.cable} के packet loss का बदलाव`,
+    extra: (p) => `${p.cable} की latency का बदलाव`,
+    block: (p) => `${messagesAlong(p.ways)} ब्लॉक करना`,
+    unblock: (p) => `${messagesAlong(p.ways)} अनब्लॉक करना`,
+    hold: (p) => `${messagesAlong(p.ways)} रोकना`,
+    release: (p) => `${messagesAlong(p.ways)} छोड़ना`,
     storm: (p) => `${cablesOf(p.cables)} पर तूफ़ान`,
     move: (p) => `${p.who} का ${p.place} पर जाना`,
     drop: (p) => `${p.what}: ड्रॉप करना`,
     double: (p) => `${p.what}: दो बार भेजना`,
     holdOne: (p) => `${p.what}: रोकना`,
     releaseOne: (p) => `${p.what}: जाने देना`,
-    members: 'कौन तय करे, इसका बदलाव',
-    switch: 'नियम का बदलाव',
+    members: 'membership change',
+    switch: 'mode का बदलाव',
     answer: (p) => `${p.who} को आपका जवाब`,
   },
 };

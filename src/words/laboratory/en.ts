@@ -9,50 +9,50 @@ export interface Told {
 
 const experiments = {
   'pbs-ssd': {
-    title: 'Does a read know the newest write? On fast disks',
-    text: 'Three copies, with the delays that LinkedIn measured on SSDs. A read may come before a write has reached the copy it asks.',
+    title: 'How likely is a stale read? On SSDs',
+    text: 'Probabilistically bounded staleness (PBS): three replicas, with the latencies that LinkedIn measured on SSDs. A read may reach a replica before the write does.',
   },
   'pbs-disk': {
-    title: 'The same on slow disks',
-    text: 'Writes take longer to reach the other copies, so that more reads miss them.',
+    title: 'The same on spinning disks',
+    text: 'Writes take longer to reach the other replicas, so more reads are stale.',
   },
   'pbs-exact': {
-    title: 'One that can be worked out by hand',
-    text: 'Two copies. A write arrives at once or 10 ms later, each as often. Then three of four reads know it.',
+    title: 'A case that can be worked out by hand',
+    text: 'Two replicas, R = W = 1. A write arrives at once or 10 ms later, equally often. Then three reads in four are fresh.',
   },
   'k-staleness': {
-    title: 'How old can an answer be?',
-    text: 'Three copies. Every write and every read goes to some of them, drawn by lot.',
+    title: 'k-staleness: how many versions behind is a read?',
+    text: 'Three replicas. Every write goes to W of them and every read to R, chosen at random.',
   },
   'raft-wan-300-600': {
-    title: 'How long does it take to elect a leader? Between far cities',
-    text: 'Five servers, a message takes 30 to 40 ms, and time-outs are 300 to 600 ms.',
+    title: 'How long does a Raft leader election take? Across a WAN',
+    text: 'Five servers in distant cities. One-way latency is 30 to 40 ms, and election timeouts are 300 to 600 ms.',
   },
   'raft-lan-150-200': {
-    title: 'The leader crashes: time-outs of 150 to 200 ms',
-    text: 'Four of five servers are left in one data centre. Time-outs so close together split votes.',
+    title: 'The leader crashes: election timeouts of 150 to 200 ms',
+    text: 'Four of five servers are left in one data centre. Timeouts so close together cause split votes.',
   },
   'raft-lan-150-300': {
-    title: 'The leader crashes: time-outs of 150 to 300 ms',
-    text: 'The same four, with more room between their time-outs.',
+    title: 'The leader crashes: election timeouts of 150 to 300 ms',
+    text: 'The same four servers, with their timeouts spread wider.',
   },
   'split-votes': {
-    title: 'How often does nobody win?',
-    text: 'Four of five servers ask for votes. The longer a message takes, the more of them ask at once.',
+    title: 'Split votes: how often does nobody win an election?',
+    text: 'Four of five servers are up. The higher the latency, the more of them become candidates at once.',
   },
   levels: {
-    title: 'Who is still answered when the other city is away?',
-    text: 'Three copies in Mumbai, three in Delhi, and the cable between them is cut. Somebody in Mumbai asks.',
+    title: 'Which consistency levels stay available in a partition?',
+    text: 'Three replicas in Mumbai, three in Delhi, and the cable between them is cut. A client in Mumbai sends a request.',
   },
   'vector-clock': {
-    title: 'What does a version remember?',
-    text: 'Three servers write one record, two of them at the same time. Each version knows how many versions of each server it comes from.',
+    title: 'What does a vector clock record?',
+    text: 'Three servers write one key; two writes are concurrent and become siblings. A version’s vector clock counts the writes of each server that it descends from.',
   },
 } satisfies Record<string, Told>;
 
 export const en = {
   title: 'Laboratory',
-  lead: 'What others have published, beside what this engine does. Its runs are made on this page, while you watch.',
+  lead: 'Published results, beside what this engine measures. The runs are made on this page, while you watch.',
   experiments: experiments as Readonly<Record<string, Told>>,
   measure: 'Measure it here',
   again: 'Measure it again',
@@ -63,17 +63,17 @@ export const en = {
   heads: { what: 'What', paper: 'Paper', here: 'Here' },
   quorums: (p: { r: number; w: number }) => `R ${p.r}, W ${p.w}`,
   subjects: {
-    readTime: (p: { share: string }) => `${p.share} of reads take at most`,
-    writeTime: (p: { share: string }) => `${p.share} of writes take at most`,
-    freshAtOnce: 'Reads that know the newest write, at once',
-    freshLater: (p: { time: string }) => `The same ${p.time} later`,
+    readTime: (p: { share: string }) => `Read latency, ${p.share}`,
+    writeTime: (p: { share: string }) => `Write latency, ${p.share}`,
+    freshAtOnce: 'Fresh reads, right after the write',
+    freshLater: (p: { time: string }) => `Fresh reads, ${p.time} later`,
     newest: 'Reads that get the newest version',
     within: (p: { n: number }) => `Reads that get one of the ${p.n} newest`,
-    leaderMean: 'A leader is there after, on average',
-    leaderTime: (p: { share: string }) => `${p.share} of elections take at most`,
+    leaderMean: 'Time to elect a leader, mean',
+    leaderTime: (p: { share: string }) => `Time to elect a leader, ${p.share}`,
     splitVote: (p: { share: string }) =>
-      `Nobody wins, where a message takes ${p.share} of the shortest time-out`,
-    past: (p: { name: string; by: string }) => `${p.name} comes from versions of ${p.by}`,
+      `Split votes, when latency is ${p.share} of the shortest timeout`,
+    past: (p: { name: string; by: string }) => `Vector clock of ${p.name}, counter of ${p.by}`,
   },
   answered: 'answered',
   refused: 'refused',
@@ -86,18 +86,18 @@ export const en = {
       ? `All ${count(p.of)} numbers fit the paper’s.`
       : `${count(p.n)} of ${count(p.of)} numbers fit the paper’s.${p.open > 0 ? ` For ${count(p.open)}, it takes more runs than these to tell.` : ''}`,
   legend:
-    'The line is the paper’s number, the grey band what we allow ourselves, the bar where ours lies 19 times in 20.',
+    'The line is the paper’s number, the grey band our tolerance, and the bar the 95 % confidence interval of our measurement.',
   own: {
     title: 'Your own N, R and W',
-    text: 'Before you build it: how soon can a write be relied on? This is not the system on the map: its copies stand in one data centre, with the delays that LinkedIn measured.',
-    range: 'Below a number stands where the true one lies, 19 times in 20.',
-    copies: 'Copies of each record',
-    read: 'A read asks',
-    write: 'A write waits for',
+    text: 'Before you build it: how soon after a write are reads fresh? This is not the system on the map: its replicas are in one data centre, with the latencies that LinkedIn measured.',
+    range: 'Below each number is its 95 % confidence interval.',
+    copies: 'Replicas per key',
+    read: 'Read quorum',
+    write: 'Write quorum',
     disks: 'Disks',
     kinds: { ssd: 'Fast (SSD)', disk: 'Slow (spinning)' },
-    curve: 'Reads that know the newest write',
-    foot: 'ms after the write was confirmed',
+    curve: 'Fresh reads: those that see the newest write',
+    foot: 'ms after the write was acknowledged',
   },
 };
 

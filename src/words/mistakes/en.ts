@@ -1,234 +1,240 @@
 /**
- * English: protocols broken on purpose. Each mistake has a name and one sentence: what the programmer did,
+ * English: injected bugs. Each bug has a name and one sentence: what the programmer did,
  * and what it breaks. The panel, the striped frame and the command line say the same.
  */
 import { count, rupees } from '../format.ts';
 
 export const en = {
-  title: 'Broken on purpose',
-  lead: 'Mistakes that good teams have made. Switch one on, and the same run is played again with it.',
-  striped: 'The frame of the page stays striped until it is put right, and the link carries it.',
-  protocol: (p: { name: string; rules: string }) => `${p.name}, behind ${p.rules}`,
-  sound: 'No mistake',
-  soundMeans: 'As its authors wrote it.',
-  /** The mistakes of the protocol that is not in use: choosing one changes the rule. */
-  otherRule: (p: { rule: string }) => `Choosing one also chooses the rule “${p.rule}”.`,
+  title: 'Injected bugs',
+  lead: 'Bugs that good teams have shipped. Inject one, and the same run is replayed with it.',
+  striped: 'The page has a striped frame until the bug is removed. A shared link includes the bug.',
+  protocol: (p: { name: string; rules: string }) => `${p.name}, the protocol of ${p.rules}`,
+  sound: 'No bug',
+  soundMeans: 'The protocol as its authors wrote it.',
+  /** The bugs of the protocol that is not in use: choosing one changes the mode. */
+  otherRule: (p: { rule: string }) => `Choosing one also switches the mode to ${p.rule}.`,
   /** In the striped frame. */
-  frame: 'Mistakes switched on',
-  on: (p: { bugs: readonly string[] }) => `Broken on purpose: ${p.bugs.join(' · ')}`,
-  putRight: 'Put it right',
-  isRight: 'The protocol is right again.',
-  /** Random runs, made until one shows what the mistake breaks. */
+  frame: 'Active bugs',
+  on: (p: { bugs: readonly string[] }) =>
+    `Injected bug${p.bugs.length > 1 ? 's' : ''}: ${p.bugs.join(' · ')}`,
+  putRight: 'Remove bug',
+  isRight: 'The protocol is correct again.',
+  /** Random runs, made until one shows what the bug breaks. */
   hunt: {
     show: 'Show it to me',
-    means: 'It takes the right trouble to see it: random runs are made here until one breaks.',
+    means:
+      'The bug shows only under certain faults. Random runs are made here until one violates an invariant, a property that must always hold.',
     tried: (p: { n: number }) =>
-      p.n === 0 ? 'Making random runs …' : `${count(p.n)} random runs made, none broke yet …`,
+      p.n === 0 ? 'Making random runs …' : `${count(p.n)} random runs made, no violation yet …`,
     broken: (p: { n: number }) =>
-      `Random run ${count(p.n)} broke. Leaving out the trouble it does without …`,
+      `Random run ${count(p.n)} violated an invariant. Shrinking it to the faults that matter …`,
     stop: 'Stop',
     failed: {
-      none: 'So many random runs, and none broke. Try once more.',
+      none: 'None of these random runs violated an invariant. Try once more.',
       broke: 'No further runs can be made here. Reload the page, then try again.',
     },
     coming: (p: { n: number; what: string }) =>
-      `Random run ${count(p.n)} broke this promise: “${p.what}”. It happens in a moment.`,
-    now: (p: { what: string }) => `Broken just now: “${p.what}”.`,
+      `Random run ${count(p.n)} violated this invariant: “${p.what}”. It happens in a moment.`,
+    now: (p: { what: string }) => `Violated just now: “${p.what}”.`,
     evidence: {
       secondLeader: (p: { place: string; n: number }) =>
-        `${p.place} leads term ${p.n}, which another copy has led already.`,
+        `Split brain: ${p.place} is leader of term ${p.n}, which already had another leader.`,
       lacksCommitted: (p: { place: string; n: number }) =>
-        `${p.place} leads, and does not have entry ${p.n} of the log as it was confirmed.`,
+        `${p.place} is leader, but does not have log entry ${p.n} as it was committed.`,
       takenTwice: (p: { place: string; key: string; shown: number; had: number }) =>
-        `At ${p.place} “${p.key}” holds ${rupees(p.shown)}; with every payment taken once it would be ${rupees(p.had)}.`,
+        `At ${p.place} “${p.key}” holds ${rupees(p.shown)}; with every payment applied once it would be ${rupees(p.had)}.`,
     },
   },
   /** What the swarm holds every run against: each as a clause, named as `--list-promises` names it. */
   promises: {
-    'election-safety': 'at most one leader in a term',
-    'leader-append-only': 'a leader never changes what its log has',
-    'log-matching': 'logs that share an entry are the same up to it',
-    'leader-completeness': 'a leader has every entry that was committed before it',
-    'state-machine-safety': 'no two copies apply different entries at one index',
-    linearizable: 'every answer fits one order of all operations',
-    'exactly-once': 'a payment that was retried is paid once',
-    'elects-and-commits': 'once all is repaired, everybody is answered in time',
-    'no-rupee-made-or-gone': 'money is paid or returned, never made and never gone',
-    'no-payment-left-open': 'once all is repaired, every payment comes to an end',
+    'election-safety': 'at most one leader is elected in a term',
+    'leader-append-only': 'a leader only appends to its log, and never overwrites it',
+    'log-matching': 'logs with an entry of the same index and term are identical up to it',
+    'leader-completeness': 'a leader has every entry that was committed in an earlier term',
+    'state-machine-safety': 'no two replicas apply different entries at one index',
+    linearizable: 'the history is linearizable: one real-time order explains every answer',
+    'exactly-once': 'a retried payment is applied exactly once',
+    'elects-and-commits': 'once all faults are repaired, every client is answered in time',
+    'no-rupee-made-or-gone': 'money is paid or refunded, never created or destroyed',
+    'no-payment-left-open': 'once all faults are repaired, every payment reaches a final state',
     'paid-once-or-not-at-all':
-      'each payment is taken once and given once, or not at all, as its phone says',
-    'no-pending-left': 'once all is repaired and asked, no phone says Pending',
-    'members-change': 'once all is repaired, those decide who were named last',
+      'each payment is atomic: debited once and credited once, or not at all, as its phone says',
+    'no-pending-left':
+      'once all faults are repaired and the status is checked, no phone says Pending',
+    'members-change': 'once all faults are repaired, the last membership change takes effect',
     'quorum-reads-are-fresh':
-      'with R + W > N, and clocks that agree, nobody reads behind an acknowledged write',
+      'with R + W > N and no clock skew, no read misses an acknowledged write',
     'reads-never-go-back':
-      'where a majority is read and repaired before the answer, nobody is told something older than was told before',
+      'with majority reads and blocking read repair, no read returns an older value than an earlier read',
     'changes-replace-what-they-saw':
-      'nobody reads a version again that a confirmed change replaced',
-    'refused-had-no-effect': 'what was refused never shows up',
-    'changes-happen-once': 'a change that is asked for again happens once',
-    'own-writes-stay': 'who keeps to one copy sees his own writes, and never goes back',
-    'no-older-than-told': 'where copies say how old their answers are, none is older than it says',
-    'same-knowledge-same-answer': 'copies that have heard of the same changes show the same',
-    'nothing-lost': 'once all is repaired, no copy lacks a confirmed change of data that merges',
-    'copies-agree': 'once all is repaired, the copies agree',
-    'hints-drain': 'once all is repaired, no note for an absent copy is left',
-    'answers-again': 'once all is repaired, everybody is answered in time',
+      'no read returns a version that an acknowledged write replaced',
+    'refused-had-no-effect': 'a refused write never takes effect',
+    'changes-happen-once': 'a retried write is applied once',
+    'own-writes-stay':
+      'a client that sticks to one replica gets read-your-writes and monotonic reads',
+    'no-older-than-told': 'where replicas report staleness, no answer is staler than reported',
+    'same-knowledge-same-answer':
+      'replicas that have received the same updates have the same state',
+    'nothing-lost':
+      'once all faults are repaired, every replica has every acknowledged CRDT update',
+    'copies-agree': 'once all faults are repaired, the replicas converge',
+    'hints-drain': 'once all faults are repaired, no hint is left undelivered',
+    'answers-again': 'once all faults are repaired, every client is answered in time',
   },
   list: {
     // Raft.
     'commit-old-term-by-counting': {
-      name: 'Final too soon',
-      text: 'A new leader counts the copies of an older leader’s entry and calls it final; a later leader may still erase it, and a confirmed payment is gone.',
+      name: 'Old-term entry committed',
+      text: 'A new leader commits an entry of an earlier term by counting its replicas (Figure 8 of the Raft paper); a later leader can still overwrite it, and a confirmed payment is lost.',
     },
     'vote-not-persisted': {
-      name: 'The forgotten vote',
-      text: 'A copy does not write its vote down; after a crash it votes again, and two leaders rule at the same time.',
+      name: 'Vote not persisted',
+      text: 'A replica does not write its vote to disk; after a crash it votes again in the same term, and two leaders are elected: split brain.',
     },
     'log-not-persisted-before-reply': {
-      name: 'Yes, but not saved yet',
-      text: 'A copy says yes before the entry is on its disk; if it crashes just then, a confirmed payment is forgotten.',
+      name: 'Ack before fsync',
+      text: 'A follower acknowledges a log entry before fsync has put it on disk; if it crashes just then, a confirmed payment is lost.',
     },
     'leader-counts-before-sync': {
-      name: 'The leader counts itself too soon',
-      text: 'A leader counts its own copy of an entry while its disk still writes it; if it crashes just then, too few have a confirmed payment, and it is forgotten.',
+      name: 'Commit before the leader’s fsync',
+      text: 'A leader counts itself towards the majority before its own fsync ends; if it crashes just then, only a minority has the entry, and a confirmed payment is lost.',
     },
     'read-without-read-index': {
-      name: 'Still the leader, surely',
-      text: 'A leader answers without asking whether it still leads; cut off from the others, it goes on telling an old balance.',
+      name: 'Read without ReadIndex',
+      text: 'A leader answers reads without asking a majority whether it still leads; cut off by a network partition, it goes on serving stale reads.',
     },
     'read-index-before-noop': {
-      name: 'New leader, old answer',
-      text: 'A new leader answers before it knows how far the last one had come, and tells an old balance.',
+      name: 'ReadIndex before the no-op',
+      text: 'A new leader answers reads before it has committed a no-op entry in its own term; its commit index may be behind, so the read is stale.',
     },
     'no-dedupe': {
-      name: 'Charged twice',
-      text: 'A payment that is sent again because its answer was lost is not recognised, and the money leaves twice.',
+      name: 'No deduplication',
+      text: 'A client retries a payment whose answer was lost; the retry is not recognised as a duplicate, and the money is debited twice.',
     },
     'truncate-always': {
-      name: 'The late message that erases',
-      text: 'Every message from the leader cuts off the rest of the log; one that arrives late erases what was already promised.',
+      name: 'Log always truncated',
+      text: 'A follower truncates its log on every AppendEntries, not only on a conflict; a delayed message erases entries that it has already acknowledged.',
     },
     'majority-of-reachable': {
-      name: 'A majority of whoever is there',
-      text: 'A leader counts a majority of the copies it can reach, not of all; cut off, it goes on saying yes to payments that nobody else will remember.',
+      name: 'Majority of reachable replicas',
+      text: 'A leader counts its majority among the replicas it can reach, not the whole cluster; on the minority side of a partition it commits payments that are later lost.',
     },
     'snapshot-without-sessions': {
-      name: 'The snapshot that forgot',
-      text: 'A copy puts a snapshot in place of its long log, but not which payments it has answered; one that is sent again is charged twice.',
+      name: 'Snapshot without sessions',
+      text: 'A replica compacts its log into a snapshot, but leaves out the client sessions that detect duplicates; a retried payment is debited twice.',
     },
     'lease-with-drifting-clock': {
-      name: 'The clock that lies',
-      text: 'A leader trusts its clock instead of asking the others; its clock runs slow, another leads already, and it still tells the old balance.',
+      name: 'Lease with clock drift',
+      text: 'A leader serves reads under a lease, timed by its own clock; the clock runs slow, another leader is elected meanwhile, and the old one serves stale reads.',
     },
     'membership-before-own-term-commit': {
-      name: 'Changing the guard too soon',
-      text: 'A new leader changes who decides before it knows what the last one had begun; two groups may then decide, each by itself, and a confirmed payment is gone.',
+      name: 'Membership change too early',
+      text: 'A new leader changes the membership before it has committed an entry in its own term; two majorities may then not overlap, and a confirmed payment is lost.',
     },
     'direct-switch': {
-      name: 'From three to five at a stroke',
-      text: 'Five copies are to decide in place of three, all at once; for a moment both groups have a majority of their own, and a confirmed payment is gone.',
+      name: 'No joint consensus',
+      text: 'The cluster goes from three voters to five in one step; for a moment the old and the new configuration each have a majority of their own, and a confirmed payment is lost.',
     },
     // Payments between banks.
     'gives-back-on-silence': {
-      name: 'Refunded too soon',
-      text: 'The other bank is silent, so the payer gets the money back at once; but only its answer was lost, and now both have it.',
+      name: 'Refund on timeout',
+      text: 'The other bank times out, so the payer is refunded at once; but only the answer was lost, and now payer and payee both have the money.',
     },
     'forgets-ids': {
-      name: 'The bank that asks no number',
-      text: 'A bank does not remember which payments it has made; asked again for the same one, it makes it twice.',
+      name: 'No idempotency key',
+      text: 'A bank does not record the IDs of the payments it has posted; when one is retried, it posts it twice.',
     },
     'forgets-undos': {
-      name: 'Cancelled before it came',
-      text: 'A cancellation overtakes the payment it is about, finds nothing and is forgotten; then the payment arrives, and the money is taken after all.',
+      name: 'Early compensation forgotten',
+      text: 'A compensation, the message that undoes a debit, overtakes the debit, finds nothing and is not recorded; then the debit arrives, and the money is taken after all.',
     },
     'successor-asks-nobody': {
-      name: 'The handover without notes',
-      text: 'A new leader does not ask the banks again for what the last one had begun; those payments stay Pending for ever.',
+      name: 'No recovery after failover',
+      text: 'A new leader does not resume the payments that the last one left in flight; they stay Pending for ever.',
     },
     // Dynamo.
     'hints-count-towards-quorum': {
-      name: 'A note taken for a copy',
-      text: 'A note kept for an absent copy is counted as if that copy had the payment; whoever asks it next is told the old balance.',
+      name: 'Hint counted in the quorum',
+      text: 'A hint, a write kept for an unreachable replica, is counted towards W as if that replica had it; a read from that replica is then stale.',
     },
     'ack-before-apply': {
-      name: 'Yes, but not written yet',
-      text: 'A copy says yes before the payment is on its disk; if it crashes just then, it comes back without it and tells the old balance.',
+      name: 'Ack before the write is durable',
+      text: 'A replica acknowledges a write before it is on disk; if it crashes just then, it restarts without the write and serves stale reads.',
     },
     'hint-dropped-before-ack': {
-      name: 'The note thrown away',
-      text: 'A note for an absent copy is thrown away as soon as it is sent; if it gets lost on the way, that copy never hears of the payment.',
+      name: 'Hint deleted before its ack',
+      text: 'Hinted handoff deletes a hint as soon as it is sent; if that message is lost, the replica never gets the write.',
     },
     'lww-keeps-older': {
-      name: 'The older one wins',
-      text: 'Of two versions a copy keeps the older one; a payment is confirmed, and the next check does not know of it.',
+      name: 'Last write wins, reversed',
+      text: 'Of two versions a replica keeps the one with the older timestamp; a payment is confirmed, and the next read misses it.',
     },
     'quorum-of-reachable': {
-      name: 'Enough of whoever is there',
-      text: 'How many must agree is counted from the copies in reach, not from all; when the network is cut, both sides say yes and neither knows of the other.',
+      name: 'Quorum of reachable replicas',
+      text: 'The quorum is computed from the reachable replicas, not from N; in a network partition both sides accept writes, and neither sees the other’s: split brain.',
     },
     'read-repair-writes-new-stamp': {
-      name: 'An old balance, freshly dated',
-      text: 'Whoever repairs a copy dates the version anew; an old balance then looks newer than the payment that came after it, and wins.',
+      name: 'Read repair with a new timestamp',
+      text: 'Read repair gives the version it writes back a fresh timestamp; an old balance then looks newer than the payment that came after it, and wins.',
     },
     'repair-writes-older': {
-      name: 'Repaired the wrong way round',
-      text: 'Where two copies differ, the repair takes the older one for right and writes it over the newer; a confirmed payment is undone.',
+      name: 'Repair spreads the stale version',
+      text: 'Where two replicas differ, repair writes the older version over the newer; a confirmed payment is lost.',
     },
     'stamp-of-send-time': {
-      name: 'Dated too early',
-      text: 'A payment is dated by when it was asked for, not by when it is written; it may look older than the very balance it was taken from, and loses to it.',
+      name: 'Timestamp taken too early',
+      text: 'A write gets the timestamp of its request, not of the moment it is written; it can look older than the balance it was computed from, and last write wins discards it.',
     },
     'tombstone-dropped': {
-      name: 'Removed, and back again',
-      text: 'No date is kept of what was removed; a copy that missed the removal brings the old balance back.',
+      name: 'Tombstone dropped',
+      text: 'A delete leaves no tombstone, the record of when it happened; a replica that missed the delete brings the old balance back.',
     },
     'merkle-skips-range': {
-      name: 'The ones nobody compares',
-      text: 'When copies compare what they hold, some wallets are skipped every time; what a copy has missed of those, it never learns.',
+      name: 'Anti-entropy skips a range',
+      text: 'When replicas compare their Merkle trees, one range of keys is always skipped; a replica that missed a write there never gets it.',
     },
     'retry-without-dedupe': {
-      name: 'Asked twice, done twice',
-      text: 'A payment that is sent again because no answer came is carried out again, although the first one had arrived.',
+      name: 'Retry without deduplication',
+      text: 'A payment that is retried after a timeout is applied again, although the first attempt had arrived.',
     },
     'hint-for-wrong-copy': {
-      name: 'The note at the wrong door',
-      text: 'A note kept for an absent copy is handed to another one; the copy that was away never hears of the payment.',
+      name: 'Hint sent to the wrong replica',
+      text: 'Hinted handoff delivers a hint to another replica; the one that was unreachable never gets the write.',
     },
     'coordinator-counts-twice': {
-      name: 'One voice, counted twice',
-      text: 'A copy that writes a payment down itself counts itself twice; the payment is confirmed before enough others have it.',
+      name: 'Coordinator counted twice',
+      text: 'The coordinator, the replica that takes the request, counts its own ack twice; the write is confirmed before W replicas have it.',
     },
     'first-answer-wins': {
-      name: 'Whoever answers first',
-      text: 'A check asks several copies, but tells the first answer, not the newest; a confirmed payment is missing from it.',
+      name: 'First response wins',
+      text: 'A read asks R replicas, but returns the first response, not the newest version; it misses a confirmed payment.',
     },
     'time-out-called-refusal': {
-      name: 'Told no, done anyway',
-      text: 'When too few copies answer in time, the phone is told that the payment failed; some copies have it, and later it shows up.',
+      name: 'Timeout reported as failure',
+      text: 'A write times out, so its outcome is unknown, but the client is told that it failed; some replicas have it, and later it shows up.',
     },
     'repair-not-awaited': {
-      name: 'Told before it was mended',
-      text: 'A check finds that copies differ, and tells the newest balance before the others have it; the next check may ask only those, and is told the old one again.',
+      name: 'Read repair not awaited',
+      text: 'Blocking read repair returns the newest version before the stale replicas have it; the next read may ask only those, and gets the old value again.',
     },
     'debts-not-counted': {
-      name: 'Heard from, so up to date',
-      text: 'A copy takes what it knows for fresh as long as it hears the others, whatever they still owe it; an answer is older than it says.',
+      name: 'Staleness under-reported',
+      text: 'A replica takes its data to be fresh whenever it hears from its peers, even if their writes have not arrived; an answer is staler than it claims.',
     },
     'adds-when-merging': {
-      name: 'Sums put together',
-      text: 'Two copies join their counts by adding them up; what both had heard of counts twice, and the likes grow by themselves.',
+      name: 'Counter merge not idempotent',
+      text: 'A CRDT counter merges by adding counts instead of taking their maximum; what both replicas had counts twice, and the likes grow by themselves.',
     },
     'tags-by-clock': {
-      name: 'The same tag twice',
-      text: 'What is put on a list gets the second as its tag; two things of one second share it, and a copy that knows the first takes the other for removed.',
+      name: 'OR-Set tags not unique',
+      text: 'An OR-Set tags each add with the current second; two adds in one second share a tag, and a replica that has seen the first treats the other as removed.',
     },
     'replays-positions': {
-      name: 'The tenth letter',
-      text: 'A letter is put where it stood in another city’s text, by number; words are torn apart, and the copies end with different pages.',
+      name: 'Text merged by index',
+      text: 'A letter is inserted at the index it had on another replica, not by a stable ID as in a CRDT; words are torn apart, and the replicas diverge.',
     },
   },
 };
 
-/** What every language must provide: a missing mistake does not compile. */
+/** What every language must provide: a missing bug does not compile. */
 export type MistakeMessages = typeof en;

@@ -1,233 +1,237 @@
-/** Hinglish: protocols broken on purpose. */
+/** Hinglish: injected bugs. */
 import { count, rupees } from '../format.ts';
 import type { MistakeMessages } from './en.ts';
 
 export const hiLatn: MistakeMessages = {
-  title: 'Jaan-boojhkar kharab',
-  lead: 'Yeh galtiyan achhi-achhi teams se hui hain. Ek on kijiye: wahi run us galti ke saath phir chalega.',
+  title: 'Injected bugs',
+  lead: 'Yeh bugs achhi-achhi teams se hue hain. Ek chuniye: wahi run us bug ke saath phir chalega.',
   striped:
-    'Jab tak galti theek na ho, page ka frame dhaaridaar rehta hai; link mein bhi galti saath jaati hai.',
-  protocol: (p) => `${p.name}, jo ${p.rules} ke peeche hai`,
-  sound: 'Koi galti nahi',
-  soundMeans: 'Jaisa banane walon ne likha tha.',
-  otherRule: (p) => `Yahan se ek chuniye, toh rule bhi “${p.rule}” ho jayega.`,
-  frame: 'Jo galtiyan on hain',
-  on: (p) => `Jaan-boojhkar kharab: ${p.bugs.join(' · ')}`,
-  putRight: 'Theek kijiye',
+    'Jab tak bug laga hai, page ka frame dhaaridaar rehta hai. Share kiye link mein bhi bug saath jaata hai.',
+  protocol: (p) => `${p.name}: ${p.rules} ka protocol`,
+  sound: 'Koi bug nahi',
+  soundMeans: 'Protocol waisa hi, jaisa banane walon ne likha tha.',
+  otherRule: (p) => `Agar yahan se bug chunenge, toh mode bhi ${p.rule} ho jayega.`,
+  frame: 'Lage hue bugs',
+  on: (p) => `Injected bug${p.bugs.length > 1 ? 's' : ''}: ${p.bugs.join(' · ')}`,
+  putRight: 'Bug hataiye',
   isRight: 'Protocol phir se sahi hai.',
   hunt: {
     show: 'Karke dikhaiye',
     means:
-      'Isko dikhane ke liye khaas gadbadi chahiye: yahin random runs chalte hain, jab tak vaada na toote.',
+      'Bug kuch khaas faults mein hi dikhta hai. Yahin random runs chalte hain, jab tak koi invariant na toote: woh shart jo hamesha sach rehni chahiye.',
     tried: (p) =>
       p.n === 0
         ? 'Random runs chal rahe hain …'
-        : `${count(p.n)} baar chalaya, abhi tak vaada nahi toota …`,
-    broken: (p) => `Random run ${count(p.n)} mein vaada toota. Faaltu gadbadiyan hat rahi hain …`,
+        : `${count(p.n)} baar chalaya, abhi tak koi invariant nahi toota …`,
+    broken: (p) =>
+      `Random run ${count(p.n)} mein invariant toota. Ab gair-zaroori faults hataye ja rahe hain …`,
     stop: 'Rokiye',
     failed: {
-      none: 'Itni baar chalaya, aur vaada ek baar bhi nahi toota. Ek baar phir koshish kijiye.',
+      none: 'Itni baar chalaya, par koi invariant nahi toota. Ek baar phir koshish kijiye.',
       broke: 'Yahan aur runs nahi chal sakte. Page reload karke phir koshish kijiye.',
     },
-    coming: (p) => `Random run ${count(p.n)} mein yeh vaada toota: “${p.what}”. Bas abhi dikhega.`,
+    coming: (p) =>
+      `Random run ${count(p.n)} mein yeh invariant toota: “${p.what}”. Bas abhi dikhega.`,
     now: (p) => `Abhi-abhi toota: “${p.what}”.`,
     evidence: {
       secondLeader: (p) =>
-        `${p.place} term ${p.n} ka leader ban gaya, jabki ek aur copy uski leader ban chuki thi.`,
+        `Split brain: ${p.place} term ${p.n} ka leader ban gaya, jabki us term ka ek leader pehle se tha.`,
       lacksCommitted: (p) =>
-        `${p.place} leader hai, aur logs ki entry ${p.n} uske paas waisi nahi jaisi confirm hui thi.`,
+        `${p.place} leader hai, par uske paas log entry ${p.n} waisi nahi hai jaisi commit hui thi.`,
       takenTwice: (p) =>
-        `${p.place} par “${p.key}” mein ${rupees(p.shown)} hain; har payment ek hi baar hota toh ${rupees(p.had)} hote.`,
+        `${p.place} par “${p.key}” mein ${rupees(p.shown)} hain; agar har payment ek hi baar hota, toh ${rupees(p.had)} hote.`,
     },
   },
   promises: {
-    'election-safety': 'ek term mein zyada se zyada ek leader',
-    'leader-append-only': 'leader apne logs mein likha hua kabhi nahi badalta',
-    'log-matching': 'jin logs mein ek entry same hai, woh usse pehle bhi same hain',
-    'leader-completeness': 'leader ke paas usse pehle commit hui har entry hoti hai',
-    'state-machine-safety': 'ek index par do copies alag entry nahi lagati',
-    linearizable: 'har jawab saare operations ke ek hi order mein baithta hai',
+    'election-safety': 'ek term mein zyada se zyada ek leader chuna jaata hai',
+    'leader-append-only':
+      'leader apne Raft log mein sirf entries jodta hai, unko kabhi badalta nahi',
+    'log-matching':
+      'agar do Raft logs mein ek entry ka index aur term same hai, toh wahan tak dono same hain',
+    'leader-completeness': 'leader ke paas pichhle terms mein commit hui har entry hoti hai',
+    'state-machine-safety': 'ek index par do replicas kabhi alag entries apply nahi karte',
+    linearizable:
+      'history linearizable hai: saare jawab ek hi real-time order mein sahi baithte hain',
     'exactly-once': 'retry kiya hua payment ek hi baar hota hai',
-    'elects-and-commits': 'sab theek hone ke baad sabko time par jawab milta hai',
+    'elects-and-commits': 'saare faults theek hone ke baad har client ko time par jawab milta hai',
     'no-rupee-made-or-gone':
       'paisa ya toh pahunchta hai ya laut aata hai, na banta hai na gayab hota hai',
-    'no-payment-left-open': 'sab theek hone ke baad har payment ka faisla ho jaata hai',
+    'no-payment-left-open': 'saare faults theek hone ke baad har payment ka faisla ho jaata hai',
     'paid-once-or-not-at-all':
-      'har payment ek baar katta aur ek baar jama hota hai, ya bilkul nahi, jaisa phone batata hai',
-    'no-pending-left': 'sab theek hone aur poochne ke baad kisi phone par Pending nahi rehta',
-    'members-change':
-      'sab theek hone ke baad wahi copies tay karti hain jinko aakhir mein chuna gaya',
+      'har payment atomic hai: ek debit aur ek credit, ya dono nahi, jaisa phone batata hai',
+    'no-pending-left':
+      'saare faults theek hone aur status poochne ke baad kisi phone par Pending nahi rehta',
+    'members-change': 'saare faults theek hone ke baad aakhri membership change laagu ho jaata hai',
     'quorum-reads-are-fresh':
-      'R + W > N ho aur ghadiyan milti hon, toh confirm hue change se purana kisi ko nahi dikhta',
+      'agar R + W > N ho aur clock skew na ho, toh kisi read se confirm hua write nahi chhootta',
     'reads-never-go-back':
-      'majority se poochne aur jawab se pehle repair karne par, ek baar dikhe change se purana phir kisi ko nahi dikhta',
+      'majority read aur blocking read repair ke saath, koi read pichhle read se purani value nahi deta',
     'changes-replace-what-they-saw':
-      'jis version ki jagah confirm hua change le chuka hai, usko phir koi nahi padhta',
-    'refused-had-no-effect': 'jisko mana kar diya gaya, uska asar kabhi nahi dikhta',
-    'changes-happen-once': 'dobara maanga gaya change ek hi baar hota hai',
+      'jis version ki jagah confirm hua write le chuka hai, woh phir kisi read mein nahi aata',
+    'refused-had-no-effect': 'jis write ko mana kar diya gaya, uska asar kabhi nahi dikhta',
+    'changes-happen-once': 'retry kiya hua write ek hi baar apply hota hai',
     'own-writes-stay':
-      'jo ek hi copy se poochta hai, usko apne writes dikhte hain, aur balance peeche nahi jaata',
+      'ek hi replica se jude client ko read-your-writes aur monotonic reads milte hain',
     'no-older-than-told':
-      'jahan copies batati hain ki jawab kitna purana hai, wahan koi jawab usse zyada purana nahi hota',
-    'same-knowledge-same-answer':
-      'jin copies ne ek hi changes sune hain, woh ek jaisa dikhati hain',
+      'jahan replicas staleness batate hain, wahan koi jawab usse zyada stale nahi hota',
+    'same-knowledge-same-answer': 'jin replicas ko same updates mile hain, unki state bhi same hai',
     'nothing-lost':
-      'sab theek hone ke baad, merge hone wale data ka koi confirm hua change kisi copy mein kam nahi hota',
-    'copies-agree': 'sab theek hone ke baad copies same ho jaati hain',
-    'hints-drain': 'sab theek hone ke baad offline copy ke liye rakhi koi parchi nahi bachti',
-    'answers-again': 'sab theek hone ke baad sabko time par jawab milta hai',
+      'saare faults theek hone ke baad CRDT ka har confirm hua update har replica ke paas hota hai',
+    'copies-agree': 'saare faults theek hone ke baad replicas converge ho jaate hain',
+    'hints-drain': 'saare faults theek hone ke baad koi hint pahunchana baaki nahi rehta',
+    'answers-again': 'saare faults theek hone ke baad har client ko time par jawab milta hai',
   },
   list: {
     // Raft.
     'commit-old-term-by-counting': {
-      name: 'Pakka, par jaldi mein',
-      text: 'Naya leader purane leader ki entry ki copies gin kar usko pakka maan leta hai; agla leader usko phir bhi mita sakta hai, aur confirm hua payment gayab.',
+      name: 'Purane term ki entry commit',
+      text: 'Naya leader purane term ki entry ko sirf replicas gin kar commit kar deta hai (Raft paper ka Figure 8); agla leader usko phir bhi mita sakta hai, aur confirm hua payment kho jaata hai.',
     },
     'vote-not-persisted': {
-      name: 'Bhoola hua vote',
-      text: 'Copy apna vote likhkar nahi rakhti; crash ke baad phir vote de deti hai, aur ek hi time par do leaders ban jaate hain.',
+      name: 'Vote persist nahi hua',
+      text: 'Replica apna vote disk par nahi likhta; crash ke baad usi term mein phir vote de deta hai, aur do leaders ban jaate hain: split brain.',
     },
     'log-not-persisted-before-reply': {
-      name: 'Haan bola, save nahi kiya',
-      text: 'Entry disk par pahunchne se pehle hi copy haan keh deti hai; usi time crash ho toh confirm hua payment bhula diya jaata hai.',
+      name: 'fsync se pehle ack',
+      text: 'Follower log entry ko fsync se disk par likhne se pehle hi ack bhej deta hai; agar tabhi crash ho jaye, toh confirm hua payment kho jaata hai.',
     },
     'leader-counts-before-sync': {
-      name: 'Leader ne khud ko jaldi gin liya',
-      text: 'Leader apni copy bhi gin leta hai, jabki entry abhi uski disk par likhi ja rahi hai; usi time crash ho toh confirm hua payment bahut kam copies ke paas bachta hai, aur bhula diya jaata hai.',
+      name: 'Leader ke fsync se pehle commit',
+      text: 'Leader apna fsync poora hone se pehle hi khud ko majority mein gin leta hai; agar tabhi crash ho jaye, toh entry sirf minority ke paas bachti hai, aur confirm hua payment kho jaata hai.',
     },
     'read-without-read-index': {
-      name: 'Main hi toh leader hoon',
-      text: 'Leader yeh pooche bina jawab deta hai ki woh ab bhi leader hai ya nahi; baakiyon se kat jaye toh purana balance batata rehta hai.',
+      name: 'ReadIndex ke bina read',
+      text: 'Leader majority se yeh pooche bina jawab deta hai ki woh ab bhi leader hai ya nahi; network partition mein alag pad jaane par bhi woh stale reads deta rehta hai.',
     },
     'read-index-before-noop': {
-      name: 'Naya leader, purana jawab',
-      text: 'Naya leader yeh jaane bina jawab de deta hai ki pichhla kahan tak pahuncha tha, aur purana balance bata deta hai.',
+      name: 'No-op se pehle ReadIndex',
+      text: 'Naya leader apne term ki no-op entry commit karne se pehle hi jawab de deta hai; uska commit index peeche ho sakta hai, isliye stale read milta hai.',
     },
     'no-dedupe': {
-      name: 'Paisa do baar kata',
-      text: 'Jawab kho gaya toh payment dobara bheja jaata hai; system usko pehchaanta nahi, aur paisa do baar kat jaata hai.',
+      name: 'Deduplication nahi',
+      text: 'Jawab kho jaane par client payment retry karta hai; system duplicate ko pehchaanta nahi, aur paisa do baar kat jaata hai.',
     },
     'truncate-always': {
-      name: 'Der se aaya, sab mita gaya',
-      text: 'Leader ka har message logs ka baaki hissa kaat deta hai; der se aaya message woh bhi mita deta hai jo pakka ho chuka tha.',
+      name: 'Har baar Raft log truncate',
+      text: 'Follower sirf conflict par nahi, har AppendEntries par Raft log ka baaki hissa kaat deta hai; der se aaya message woh entries bhi mita deta hai jinka ack ja chuka tha.',
     },
     'majority-of-reachable': {
-      name: 'Jo mil gaye, unhi ki majority',
-      text: 'Leader sabki nahi, sirf pahunch wali copies ki majority ginta hai; kat jaane par bhi haan kehta rehta hai, un payments par jo kisi aur ko yaad nahi rahenge.',
+      name: 'Sirf reachable replicas ki majority',
+      text: 'Leader poore cluster ki nahi, sirf pahunch wale replicas ki majority ginta hai; partition ki minority side par bhi woh payments commit karta hai, jo baad mein kho jaate hain.',
     },
     'snapshot-without-sessions': {
-      name: 'Snapshot jo bhool gaya',
-      text: 'Copy lambe logs ki jagah snapshot rakh leti hai, par usmein yeh nahi hota ki kin payments ka jawab diya ja chuka hai; dobara bheja gaya payment dobara ho jaata hai.',
+      name: 'Sessions ke bina snapshot',
+      text: 'Replica lambe Raft log ki jagah snapshot rakhta hai, par duplicate pakadne wale client sessions chhod deta hai; retry hue payment ka paisa do baar kat jaata hai.',
     },
     'lease-with-drifting-clock': {
-      name: 'Jhoothi ghadi',
-      text: 'Leader doosron se poochne ke bajaye apni ghadi par bharosa karta hai; ghadi dheemi hai, leader koi aur ban chuka hai, aur yeh ab bhi purana balance batata hai.',
+      name: 'Clock drift ke saath lease',
+      text: 'Leader lease ke bharose jawab deta hai, aur lease apni ghadi se naapta hai; ghadi dheemi hai, naya leader ban chuka hai, aur purana leader stale reads deta rehta hai.',
     },
     'membership-before-own-term-commit': {
-      name: 'Team bahut jaldi badli',
-      text: 'Naya leader nahi jaanta ki pichhle ne kya shuru kiya tha, aur badal deta hai ki kaun tay kare; phir do groups alag-alag tay kar sakte hain, aur confirm hua payment gayab ho jaata hai.',
+      name: 'Membership change bahut jaldi',
+      text: 'Naya leader apne term ki koi entry commit karne se pehle hi membership badal deta hai; phir do alag-alag majorities ban sakti hain, aur confirm hua payment kho jaata hai.',
     },
     'direct-switch': {
-      name: 'Teen se paanch, ek jhatke mein',
-      text: 'Teen ki jagah ekdum paanch copies tay karne lagti hain; ek pal dono groups ke paas apni-apni majority hoti hai, aur confirm hua payment gayab ho jaata hai.',
+      name: 'Joint consensus nahi',
+      text: 'Cluster ek hi step mein teen se paanch voters ka ho jaata hai; kuch der purane aur naye configuration ki apni-apni majority hoti hai, aur confirm hua payment kho jaata hai.',
     },
     // Payments between banks.
     'gives-back-on-silence': {
-      name: 'Jaldbaazi ka refund',
-      text: 'Doosra bank chup hai, toh paisa turant laut aata hai; par sirf uska jawab raaste mein kho gaya tha, aur ab paisa dono ke paas hai.',
+      name: 'Timeout par refund',
+      text: 'Doosre bank ka timeout hote hi refund ho jaata hai; par sirf uska jawab khoya tha, aur ab paisa dene wale aur paane wale dono ke paas hai.',
     },
     'forgets-ids': {
-      name: 'Bank jo number yaad nahi rakhta',
-      text: 'Bank ko yaad nahi ki yeh payment ho chuka hai; dobara poochne par woh paisa phir kaat leta hai.',
+      name: 'Idempotency key nahi',
+      text: 'Bank ho chuke payments ki ID yaad nahi rakhta; agar wahi payment retry ho, toh bank usko dobara kar deta hai.',
     },
     'forgets-undos': {
-      name: 'Aane se pehle hi cancel',
-      text: 'Cancel ka message payment se aage nikal jaata hai, kuch nahi milta, aur bhula diya jaata hai; phir payment pahunchta hai aur paisa kat jaata hai.',
+      name: 'Pehle aaya compensation bhoola',
+      text: 'Compensation, yaani debit palatne ka message, debit se pehle pahunchta hai aur bank usko yaad nahi rakhta; phir debit pahunchta hai aur paisa kat jaata hai.',
     },
     'successor-asks-nobody': {
-      name: 'Handover mein sab bhool gaye',
-      text: 'Purane leader ke adhoore payments ke baare mein naya leader banks se kuch nahi poochta; woh hamesha Pending rehte hain.',
+      name: 'Failover ke baad recovery nahi',
+      text: 'Naya leader purane leader ke adhoore payments ko aage nahi badhata; woh hamesha Pending rehte hain.',
     },
     // Dynamo.
     'hints-count-towards-quorum': {
-      name: 'Parchi ko copy gin liya',
-      text: 'Offline copy ke liye rakhi parchi aise gini jaati hai jaise payment us copy tak pahunch gaya; usse poochne wale ko purana balance milta hai.',
+      name: 'Hint ko quorum mein gina',
+      text: 'Hint, yaani offline replica ke liye rakha write, W mein aise gina jaata hai jaise woh pahunch gaya ho; phir us replica se stale read milta hai.',
     },
     'ack-before-apply': {
-      name: 'Haan bola, likha nahi',
-      text: 'Payment disk par pahunchne se pehle hi copy haan keh deti hai; usi time crash ho toh woh payment ke bina lautti hai aur purana balance batati hai.',
+      name: 'Write durable hone se pehle ack',
+      text: 'Write disk par pahunchne se pehle hi replica ack bhej deta hai; agar tabhi crash ho jaye, toh woh us write ke bina restart hota hai aur stale reads deta hai.',
     },
     'hint-dropped-before-ack': {
-      name: 'Parchi phenk di',
-      text: 'Offline copy ki parchi bhejte hi phenk di jaati hai; raaste mein kho jaye toh us copy ko payment ka kabhi pata nahi chalta.',
+      name: 'Ack se pehle hint delete',
+      text: 'Hinted handoff hint ko bhejte hi delete kar deta hai; agar woh message kho jaye, toh replica ko write kabhi nahi milta.',
     },
     'lww-keeps-older': {
-      name: 'Purana jeet jaata hai',
-      text: 'Do versions mein se copy purana wala rakh leti hai; payment confirm hota hai, aur agle check ko uska pata hi nahi.',
+      name: 'Ulta last write wins',
+      text: 'Do versions mein se replica purane timestamp wala rakh leta hai; payment confirm hota hai, par agle read mein nahi dikhta.',
     },
     'quorum-of-reachable': {
-      name: 'Jo mil gaye, utne kaafi',
-      text: 'Kitnon ki haan chahiye, yeh saari copies se nahi, pahunch wali copies se gina jaata hai; network kate toh dono taraf haan, aur ek ko doosre ka pata nahi.',
+      name: 'Sirf reachable replicas ka quorum',
+      text: 'Quorum N se nahi, pahunch wale replicas se gina jaata hai; network partition mein dono sides writes leti hain, aur ek ko doosri ka pata nahi hota: split brain.',
     },
     'read-repair-writes-new-stamp': {
-      name: 'Purana balance, nayi date',
-      text: 'Copy ko repair karte time version par nayi date daal di jaati hai; purana balance baad ke payment se bhi naya dikhta hai, aur jeet jaata hai.',
+      name: 'Read repair mein naya timestamp',
+      text: 'Read repair purane version par naya timestamp laga deta hai; purana balance baad ke payment se bhi naya dikhta hai, aur jeet jaata hai.',
     },
     'repair-writes-older': {
-      name: 'Ulta repair',
-      text: 'Do copies alag hon toh repair purani ko sahi maankar nayi ke upar likh deta hai; confirm hua payment mit jaata hai.',
+      name: 'Repair ne stale version phailaya',
+      text: 'Agar do replicas alag hon, toh repair purana version naye ke upar likh deta hai; confirm hua payment kho jaata hai.',
     },
     'stamp-of-send-time': {
-      name: 'Date pehle ki',
-      text: 'Payment par likhe jaane ki nahi, maange jaane ke time ki date padti hai; woh usi balance se purana dikh sakta hai jismein se kata tha, aur usse haar jaata hai.',
+      name: 'Timestamp bahut pehle ka',
+      text: 'Write par likhe jaane ka nahi, request aane ka timestamp lagta hai; woh usi balance se purana dikh sakta hai jisse bana tha, aur last write wins usko hata deta hai.',
     },
     'tombstone-dropped': {
-      name: 'Hataya, phir laut aaya',
-      text: 'Jo hataya gaya uski date nahi rakhi jaati; jis copy ko hatane ka pata nahi chala, woh purana balance wapas le aati hai.',
+      name: 'Tombstone nahi rakha',
+      text: 'Delete ke baad tombstone, yaani delete ke time ka record, nahi rakha jaata; jis replica se delete chhoot gaya, woh purana balance phir le aata hai.',
     },
     'merkle-skips-range': {
-      name: 'Jinka hisaab koi nahi milata',
-      text: 'Copies hisaab milate time kuch wallets har baar chhod deti hain; unmein jo chhoot gaya, woh chhoota hi rehta hai.',
+      name: 'Anti-entropy se ek range chhooti',
+      text: 'Replicas apne Merkle trees milate time keys ki ek range har baar chhod dete hain; us range mein chhoota write replica ko kabhi nahi milta.',
     },
     'retry-without-dedupe': {
-      name: 'Do baar kaha, do baar hua',
-      text: 'Jawab na aaye toh payment dobara bheja jaata hai, aur dobara ho bhi jaata hai, jabki pehla pahunch chuka tha.',
+      name: 'Deduplication ke bina retry',
+      text: 'Timeout ke baad retry hua payment dobara ho jaata hai, jabki pehli request pahunch chuki thi.',
     },
     'hint-for-wrong-copy': {
-      name: 'Parchi galat pate par',
-      text: 'Offline copy ke liye rakhi parchi kisi aur copy ko de di jaati hai; jo offline thi, usko payment ka kabhi pata nahi chalta.',
+      name: 'Hint galat replica ko',
+      text: 'Hinted handoff hint kisi aur replica ko de deta hai; jo replica offline tha, usko write kabhi nahi milta.',
     },
     'coordinator-counts-twice': {
-      name: 'Ek ki haan, gini do baar',
-      text: 'Jo copy payment khud likhti hai, woh khud ko do baar gin leti hai; baaki copies tak pahunchne se pehle hi payment confirm ho jaata hai.',
+      name: 'Coordinator ki ginti do baar',
+      text: 'Coordinator, yaani request lene wala replica, apna ack do baar gin leta hai; W replicas tak pahunchne se pehle hi write confirm ho jaata hai.',
     },
     'first-answer-wins': {
-      name: 'Jo pehle bola, wahi sahi',
-      text: 'Check kai copies se poochta hai, par sabse naya nahi, sabse pehla jawab bata deta hai; confirm hua payment usmein hota hi nahi.',
+      name: 'Pehla response hi jawab',
+      text: 'Read R replicas se poochta hai, par sabse naya version nahi, sabse pehla response de deta hai; confirm hua payment usmein nahi dikhta.',
     },
     'time-out-called-refusal': {
-      name: 'Na kaha, phir bhi ho gaya',
-      text: 'Time par kam copies jawab dein toh phone ko bataya jaata hai ki payment nahi hua; kuch copies ke paas woh hota hai, aur baad mein dikh jaata hai.',
+      name: 'Timeout ko failure bataya',
+      text: 'Timeout hue write ka nateeja pata nahi hota, par client ko bataya jaata hai ki woh fail hua; kuch replicas ke paas woh hota hai, aur baad mein dikh jaata hai.',
     },
     'repair-not-awaited': {
-      name: 'Jawab pehle, repair baad mein',
-      text: 'Copies ka hisaab alag nikalta hai, aur naya balance baaki copies tak pahunchne se pehle hi bata diya jaata hai; agli baar sirf unhi se poocha jaye, toh phir purana balance dikhta hai.',
+      name: 'Read repair ka wait nahi',
+      text: 'Blocking read repair stale replicas ke theek hone se pehle hi naya version de deta hai; agar agla read sirf unhi se pooche, toh phir purani value milti hai.',
     },
     'debts-not-counted': {
-      name: 'Message aaya, matlab sab pata hai',
-      text: 'Baaki copies ke message aate rahein toh copy apna hisaab naya maan leti hai, chahe unka koi badlaav abhi pahuncha hi na ho; jawab jitna purana batata hai, usse zyada purana nikalta hai.',
+      name: 'Staleness kam batayi',
+      text: 'Doosron ke messages aate rehne par replica apna data fresh maan leta hai, chahe unke writes abhi pahunche na hon; jawab bataye gaye se zyada stale nikalta hai.',
     },
     'adds-when-merging': {
-      name: 'Total mein total joda',
-      text: 'Do copies apni ginti jodkar milati hain; jo dono ne suna tha woh do baar gina jaata hai, aur likes bina kisi ke dabaye badhte hain.',
+      name: 'Counter ka merge idempotent nahi',
+      text: 'CRDT counter merge mein maximum lene ke bajaye counts jod deta hai; jo dono replicas ke paas tha woh do baar gina jaata hai, aur likes apne aap badhte hain.',
     },
     'tags-by-clock': {
-      name: 'Ek hi tag do baar',
-      text: 'List par rakhi cheez ka tag us second ka time hota hai; ek hi second ki do cheezon ka tag ek hota hai, aur pehli ko jaanne wali copy doosri ko hataya hua samajhti hai.',
+      name: 'OR-Set ke tags unique nahi',
+      text: 'OR-Set har add par us second ka tag lagata hai; ek hi second ke do adds ka tag same hota hai, aur pehle ko dekh chuka replica doosre ko hataya hua maan leta hai.',
     },
     'replays-positions': {
-      name: 'Daswan letter',
-      text: 'Letter wahi rakha jaata hai jahan doosre sheher ke text mein uska number tha; shabd toot jaate hain, aur har copy ka page alag ho jaata hai.',
+      name: 'Text ka merge index se',
+      text: 'Letter CRDT ki tarah pakki ID se nahi, doosre replica wale index par daala jaata hai; shabd toot jaate hain, aur replicas diverge ho jaate hain.',
     },
   },
 };

@@ -10,8 +10,7 @@ export type FateWord = 'ok' | 'declined' | 'failed' | 'unknown' | 'lost' | 'open
 
 const written = (it: KeptEn) => ({
   title: 'Timeline',
-  means:
-    'Looking changes nothing. Act in the past, and another future begins: the old one is kept.',
+  means: 'Looking changes nothing. Act in the past, and a new branch begins; the old one is kept.',
   /** The slider, and what it says of itself. */
   slider: 'Moment on screen',
   value: (p: { at: number; of: number }) => `${exactMoment(p.at)} of ${moment(p.of)}`,
@@ -20,26 +19,26 @@ const written = (it: KeptEn) => ({
   at: (p: { at: number }) => `You are looking at the past: ${exactMoment(p.at)}.`,
   toNow: 'Return to now',
   /** Several systems are on screen, and this is the first one’s. */
-  ofFirst: (p: { rule: string }) => `Of the first system, “${p.rule}”`,
-  fold: 'Fold silence',
-  past: 'In the past: whatever you do here begins another future.',
+  ofFirst: (p: { rule: string }) => `First system: ${p.rule}`,
+  fold: 'Collapse idle time',
+  past: 'In the past: whatever you do here starts a new branch.',
   edge: 'As far as this run has been shown.',
   steps: {
-    contradiction: 'Contradictions',
+    contradiction: 'Violations',
     fault: 'Faults and repairs',
-    decision: 'Answers and leaders',
-    event: 'Everything that happened',
+    decision: 'Answers and elections',
+    event: 'All events',
   },
   before: {
-    contradiction: 'Previous contradiction',
+    contradiction: 'Previous violation',
     fault: 'Previous fault or repair',
-    decision: 'Previous answer or leader',
+    decision: 'Previous answer or election',
     event: 'Previous event',
   },
   after: {
-    contradiction: 'Next contradiction',
+    contradiction: 'Next violation',
     fault: 'Next fault or repair',
-    decision: 'Next answer or leader',
+    decision: 'Next answer or election',
     event: 'Next event',
   },
   none: {
@@ -48,20 +47,21 @@ const written = (it: KeptEn) => ({
   },
   bands: {
     cut: 'cut',
-    down: 'copy down',
-    paused: 'copy paused',
+    down: 'replica down',
+    paused: 'replica paused',
     blocked: 'one way blocked',
     held: 'messages held',
     storm: 'storm',
-    slow: 'slow or lossy',
-    skew: 'clock wrong',
+    slow: 'latency or loss',
+    skew: 'clock skew',
   },
 
-  futures: 'Futures',
-  onlyOne: 'There is one so far. Go back, do something else, and see both here.',
-  /** `missing`: what hands did later in the one before. */
+  futures: 'Branches',
+  onlyOne:
+    'A branch is one way this run could go. There is one so far: go back, do something else, and see both here.',
+  /** `missing`: the later interventions of the branch before. */
   forked: (p: { at: number; missing: readonly string[] }) =>
-    `Another future begins at ${exactMoment(p.at)}${p.missing.length > 0 ? `, without ${list(p.missing, 'and')}` : ''}. The one before is kept.`,
+    `A new branch begins at ${exactMoment(p.at)}${p.missing.length > 0 ? `, without ${list(p.missing, 'and')}` : ''}. The one before is kept.`,
   onScreen: 'On screen',
   leftAt: (p: { at: number }) => `branches off at ${exactMoment(p.at)}`,
   otherFromStart: 'from the start',
@@ -71,15 +71,14 @@ const written = (it: KeptEn) => ({
   compareNamed: (p: { name: string }) => `Compare with: ${p.name}`,
   rename: 'Name',
   renameNamed: (p: { name: string }) => `Give a name to: ${p.name}`,
-  nameOf: 'Name of this future',
+  nameOf: 'Name of this branch',
   keep: 'Save',
-  older: (p: { n: number }) => `${plural(p.n, 'older one', 'older ones')} not drawn`,
-  /** What a future is called by: what hands did there and not here, or the other way round. */
+  older: (p: { n: number }) => `${plural(p.n, 'older branch', 'older branches')} not drawn`,
+  /** What a branch is called by: the interventions made there and not here, or the other way round. */
   called: {
-    rule: (p: { rule: string }) => `“${p.rule}”`,
-    numbers: 'Other numbers',
-    customers: (p: { n: number }) =>
-      p.n === 0 ? 'No crowd' : plural(p.n, 'customer', 'customers'),
+    rule: (p: { rule: string }) => `${p.rule} mode`,
+    numbers: 'Other settings',
+    customers: (p: { n: number }) => (p.n === 0 ? 'No traffic' : plural(p.n, 'client', 'clients')),
     seed: (p: { seed: number }) => `Seed ${p.seed}`,
     system: 'Another system',
     with: (p: { acts: readonly string[] }) => `With ${list(p.acts, 'and')}`,
@@ -87,34 +86,35 @@ const written = (it: KeptEn) => ({
     moved: (p: { act: string; by: number }) =>
       `With ${p.act} ${duration(Math.abs(p.by))} ${p.by < 0 ? 'earlier' : 'later'}`,
     more: (p: { n: number }) => `${count(p.n)} more`,
-    same: 'The same hands',
+    same: 'The same interventions',
   },
 
   comparison: {
     both: 'Both side by side',
-    title: (p: { number: number }) => `How future ${p.number} differs`,
+    title: (p: { number: number }) => `How branch ${p.number} differs`,
     at: (p: { at: number }) => `Both at ${exactMoment(p.at)}.`,
-    working: 'The other future is being played to this moment …',
+    working: 'Replaying the other branch to this moment …',
     same: 'Every answer is the same so far.',
     /** What came of these there and not here. */
     sorts: {
       survives: (p: { number: number; n: number }) =>
-        `In future ${p.number}, ${p.n === 1 ? `this ${it.one} is not lost` : `these ${count(p.n)} ${it.many} are not lost`}:`,
+        `In branch ${p.number}, ${p.n === 1 ? `this ${it.one} is not lost` : `these ${count(p.n)} ${it.many} are not lost`}:`,
       succeeds: (p: { number: number; n: number }) =>
-        `In future ${p.number}, ${p.n === 1 ? `this ${it.one} goes through` : `these ${count(p.n)} ${it.many} go through`}:`,
+        `In branch ${p.number}, ${p.n === 1 ? `this ${it.one} goes through` : `these ${count(p.n)} ${it.many} go through`}:`,
       fails: (p: { number: number; n: number }) =>
-        `In future ${p.number}, ${p.n === 1 ? `this ${it.one} does not go through` : `these ${count(p.n)} ${it.many} do not go through`}:`,
+        `In branch ${p.number}, ${p.n === 1 ? `this ${it.one} does not go through` : `these ${count(p.n)} ${it.many} do not go through`}:`,
       vanishes: (p: { number: number; n: number }) =>
-        `In future ${p.number}, ${p.n === 1 ? `this ${it.one} is confirmed, then lost` : `these ${count(p.n)} ${it.many} are confirmed, then lost`}:`,
+        `In branch ${p.number}, ${p.n === 1 ? `this ${it.one} is confirmed, then lost` : `these ${count(p.n)} ${it.many} are confirmed, then lost`}:`,
       other: (p: { number: number; n: number }) =>
-        `In future ${p.number}, ${p.n === 1 ? 'this answer differs' : `these ${count(p.n)} answers differ`}:`,
+        `In branch ${p.number}, ${p.n === 1 ? 'this answer differs' : `these ${count(p.n)} answers differ`}:`,
     },
-    /** Copies that were cut off have not told each other everything yet. */
+    /** Replicas that were partitioned have not converged yet. */
     apart: {
-      here: () => `Here, copies have not met again yet: ${it.many} may still be lost.`,
+      here: () => `Here the replicas have not converged yet: ${it.many} may still be lost.`,
       there: (p: { number: number }) =>
-        `In future ${p.number}, copies have not met again yet: ${it.many} may still be lost.`,
-      both: () => `In both, copies have not met again yet: ${it.many} may still be lost.`,
+        `In branch ${p.number} the replicas have not converged yet: ${it.many} may still be lost.`,
+      both: () =>
+        `In both branches the replicas have not converged yet: ${it.many} may still be lost.`,
     },
     pay: (p: { who: string; amount: number }) => it.whose(p),
     check: (p: { who: string }) => `${p.who}’s ${it.nouns.check}`,
@@ -130,22 +130,22 @@ const written = (it: KeptEn) => ({
       absent: 'never asked',
     } satisfies Record<FateWord, string>,
     contradictions: (p: { here: number; there: number }) =>
-      `Contradictions: ${count(p.here)} here, ${count(p.there)} there.`,
+      `Violations: ${count(p.here)} here, ${count(p.there)} there.`,
     more: (p: { n: number }) => `and ${count(p.n)} more`,
     end: 'End comparison',
     endShort: 'End',
     endNamed: (p: { name: string }) => `End comparison with: ${p.name}`,
-    /** On the map, at a copy that shows another number there. */
+    /** On the map, at a replica that shows another number there. */
     copy: (p: { value: number }) => `there ${it.sum(p.value)}`,
     copyNone: 'there nothing',
   },
 
-  hands: 'What your hands did',
+  hands: 'Your interventions',
   handsMean:
-    'Move one, and the rest happens again: that, too, is another future. “Here” is the moment on screen.',
+    'Everything you did to this run. Move one, and the rest is replayed in a new branch. “Here” is the moment on screen.',
   here: 'Here',
   toHere: (p: { act: string; at: number }) => `${p.act}: here, at ${exactMoment(p.at)}`,
-  notHere: 'In another future, not in this one',
+  notHere: 'In another branch, not in this one',
   again: 'Do it here too',
   againNamed: (p: { act: string; at: number }) =>
     `${p.act}: do it here too, at ${exactMoment(p.at)}`,

@@ -1,46 +1,53 @@
-/** Hinglish: the panel of the tunable rule. */
+/** Hinglish: the quorum settings. */
 import { count, duration } from '../format.ts';
-import { copiesOf, inWords, ofCopies } from '../counted/hi-latn.ts';
+import { inWords, ofCopies, plural } from '../counted/hi-latn.ts';
 import type { TunableMessages } from './en.ts';
 
+const replicasInWords = (n: number): string =>
+  `${inWords(n).toLowerCase()} ${n === 1 ? 'replica' : 'replicas'}`;
+const quorums = (p: { write: string; read: string }): string =>
+  `Write ${p.write} ka wait karta hai, read ${p.read} se poochta hai`;
+
 export const hiLatn: TunableMessages = {
+  title: 'Quorum settings',
   notOn: (p) =>
-    `Abhi chal raha hai: “${p.rule}”. Yahan number badaliye, toh wahi cuts aur taps Tunable ke saath phir chalenge.`,
-  locked: 'Yeh system apna rule nahi badalta: numbers jo bhi hon, majority se hi poochta hai.',
-  boxes: 'Copies',
+    `Abhi mode ${p.rule} hai. Agar yahan koi number badlenge, toh wahi requests aur cuts Tunable mode mein phir chalenge.`,
+  locked:
+    'Is system ka mode tay hai: yeh hamesha majority quorum se chalta hai, isliye R aur W nahi badal sakte.',
+  boxes: 'Replicas',
   box: {
-    both: 'write iska wait karta hai aur read isse poochta hai: common',
-    write: 'write iska wait karta hai',
-    read: 'read isse poochta hai',
-    neither: 'koi iska wait nahi karta',
+    both: 'dono quorums mein: overlap',
+    write: 'write quorum mein',
+    read: 'read quorum mein',
+    neither: 'kisi quorum mein nahi',
   },
-  legend: { write: 'write ka wait', read: 'read poochta hai', both: 'common' },
-  kept: { anywhere: 'Har wallet ki copies', 'every-region': 'Har region mein copies' },
-  keptWhere: (p) => `Har wallet ki apni jagahein hoti hain. Yahan “${p.key}” ki dikhayi hain.`,
-  fewest: 'Pehle kaun jawab de, network tay karta hai. Yahan sabse kam common dikhaye hain.',
+  legend: { write: 'write quorum', read: 'read quorum', both: 'overlap' },
+  kept: { anywhere: 'Har key ke replicas (N)', 'every-region': 'Har region mein replicas' },
+  keptWhere: (p) => `Har key ke apne replicas hote hain. Yahan “${p.key}” ke dikhaye hain.`,
+  fewest:
+    'R aur W ke liye number chuniye, ya QUORUM jaisa consistency level. Kaun se replicas pehle jawab denge, yeh network tay karta hai; upar sabse chhota overlap dikhaya hai.',
   replays:
-    'Number badalne par wahi cuts aur taps shuru se phir chalte hain, toh ab tak mile jawab badal sakte hain.',
-  waits: (p) => ofCopies(copiesOf(p.need), p.where),
+    'Number badalne par wahi requests aur cuts shuru se phir chalte hain, isliye ab tak mile jawab badal sakte hain.',
+  waits: (p) => ofCopies(plural(p.need, 'replica'), p.where),
   asks: (p) => ofCopies(count(p.need), p.where),
   shares: (p) => {
-    const some = `${inWords(p.shared).toLowerCase()} ${p.shared === 1 ? 'copy' : 'copies'}`;
-    const shared = { every: 'har copy', just: some, atLeast: `kam se kam ${some}` }[p.extent];
-    return `Write ${p.write} ka wait karta hai, read ${p.read} se poochta hai: ${shared} common.`;
+    const some = replicasInWords(p.shared);
+    const shared = { every: 'har replica', just: some, atLeast: `kam se kam ${some}` }[p.extent];
+    return `${quorums(p)}: ${shared} par overlap pakka hai.`;
   },
   sharesAtHome: (p) =>
-    `Write ${p.write} ka wait karta hai, read ${p.read} se poochta hai: ek hi region mein kam se kam ${inWords(p.shared).toLowerCase()} ${p.shared === 1 ? 'copy' : 'copies'} common; alag regions mein ho sakta hai koi common na ho.`,
-  misses: (p) =>
-    `Write ${p.write} ka wait karta hai, read ${p.read} se poochta hai: ho sakta hai koi copy common na ho.`,
+    `${quorums(p)}: ek hi region mein kam se kam ${replicasInWords(p.shared)} par overlap pakka hai; alag regions ke beech pakka nahi.`,
+  misses: (p) => `${quorums(p)}: quorums ka overlap pakka nahi.`,
   standInsMiss: (p) =>
-    `Write ${p.write} ka wait karta hai, read ${p.read} se poochta hai: jahan backup copy ne write liya, wahan ho sakta hai koi copy common na ho.`,
-  notYet: 'Ek copy common hone bhar se ek hi kahani nahi banti:',
-  notEven: 'Ek copy common hoti, tab bhi ek hi kahani pakki nahi thi:',
-  seeRun: 'woh run dekhiye jo isko todta hai.',
+    `${quorums(p)}: sloppy quorum mein write koi fallback le sakta hai, isliye overlap pakka nahi.`,
+  notYet: 'Sirf overlap se linearizability nahi milti:',
+  notEven: 'Agar overlap hota, tab bhi linearizability pakki nahi hoti:',
+  seeRun: 'woh run dekhiye jismein yeh tootti hai.',
   watch:
-    'Koi cable nahi kati, aur repair jawab ke baad hota hai. Meera ka payment sab copies tak pahunche, usse pehle dono counter balance check karte hain.',
+    'Partition nahi hai, aur read repair jawab ke baad hota hai. Meera ka payment sab replicas tak pahunchne se pehle hi dono counter balance check karte hain.',
   comeBack: 'Browser ka Back yeh run wapas laata hai.',
 
-  whileCut: 'Jab tak network kata hai',
+  whileCut: 'Network partition ke dauran',
   noticed: 'pata chalne ke baad se',
   ifCut: {
     'island-city': 'Agar South Mumbai kat jaye',
@@ -50,11 +57,11 @@ export const hiLatn: TunableMessages = {
   ifCutOther: (p) => `Agar ${p.cut} kat jaye`,
   cutLine: (p) => `${p.ifCut}: ${p.clauses}.`,
   others: 'baaki sab',
-  goesRound: 'messages ghoom kar jaate hain, sab ab bhi jude hain',
+  goesRound: 'messages doosre raaste se jaate hain, isliye partition nahi hota',
   side: (p) =>
     p.standIns === 0
       ? `${p.side} (${p.of} mein se ${p.copies})`
-      : `${p.side} (${p.of} mein se ${p.copies}, aur ${p.standIns} backup)`,
+      : `${p.side} (${p.of} mein se ${p.copies}, aur ${plural(p.standIns, 'fallback')})`,
   can: (p) => {
     const verb = p.many ? 'sakte hain' : 'sakta hai';
     if (p.can === 'neither') return `${p.who} na write kar ${verb}, na read`;
@@ -62,60 +69,60 @@ export const hiLatn: TunableMessages = {
     if (p.can === 'write') return `${p.who} sirf write kar ${verb}, read nahi`;
     return `${p.who} ${p.again ? 'dono' : 'write aur read dono'} kar ${verb}`;
   },
-  payNeedsBoth: 'Payment pehle read karta hai, phir write: usko dono chahiye.',
-  storiesPart: 'Jahan ek se zyada taraf payment ho sakta hai, wahan kahaniyan alag ho sakti hain.',
+  payNeedsBoth: 'Payment pehle read karta hai, phir write: usko dono quorums chahiye.',
+  storiesPart: 'Agar ek se zyada sides payment lein, toh replicas diverge ho sakte hain.',
   tooFew: (p) =>
-    `Jis taraf ${count(p.write)} se kam copies hon, wahan write nahi; ${count(p.read)} se kam hon, toh read nahi.`,
+    `Jis taraf ${count(p.write)} se kam replicas hon, wahan write nahi hota; jahan ${count(p.read)} se kam hon, wahan read nahi hota.`,
 
-  write: 'Write ka wait',
-  read: 'Read ka sawaal',
-  number: 'Kitni copies',
+  write: 'Write quorum (W)',
+  read: 'Read quorum (R)',
+  number: 'Kitne replicas',
   fewer: 'Ek kam',
   more: 'Ek zyada',
   of: (p) => `/ ${p.of}`,
-  stands: 'Koi copy na mile, toh kaun gina jaye',
-  quorumTerm: 'quorum',
-  strict: 'Sirf asli copies',
-  strictTerm: 'strict',
-  sloppy: 'Backup copies bhi',
-  sloppyTerm: 'sloppy',
+  stands: 'replica offline ho, toh kaun gina jaye',
+  quorumTerm: 'Quorum ka type',
+  strict: 'sirf key ke apne replicas',
+  strictTerm: 'Strict quorum',
+  sloppy: 'fallback machines bhi',
+  sloppyTerm: 'Sloppy quorum',
   sloppyIdle:
-    'Yahan har jagah ek copy hai, backup ke liye koi bacha hi nahi: dono se ek hi nateeja.',
-  repair: 'Read ko purani copy mile, toh',
-  repairTerm: 'read repair',
+    'Yahan har machine pehle se replica hai, fallback ke liye koi nahi bachi: sloppy aur strict ka nateeja ek hi hai.',
+  repair: 'jab read ko stale replica mile',
+  repairTerm: 'Read repair',
   repairs: {
-    off: 'Waisa hi rehne dena',
-    async: 'Pehle jawab, phir theek karna',
-    blocking: 'Pehle theek karna, phir jawab',
+    off: 'Band',
+    async: 'Async: pehle jawab, phir repair',
+    blocking: 'Blocking: pehle repair, phir jawab',
   },
-  hints: 'Offline copy ke liye parchi rakhna',
-  hintsTerm: 'hinted handoff',
-  compare: 'Copies ka hisaab milana',
-  compareTerm: 'anti-entropy',
+  hints: 'offline replica ke writes sambhaal kar rakhna',
+  hintsTerm: 'Hinted handoff',
+  compare: 'replicas aapas mein data milate hain',
+  compareTerm: 'Anti-entropy',
   never: 'Kabhi nahi',
   every: (p) => `Har ${duration(p.every)} par`,
-  stamp: 'Write par kiski ghadi ka time',
-  stampTerm: 'sabse naya jeetta hai',
-  stamps: { coordinator: 'Jo copy write leti hai, uski', client: 'Phone ki' },
+  stamp: 'timestamp kiski ghadi se lage',
+  stampTerm: 'Last write wins',
+  stamps: { coordinator: 'Coordinator ki', client: 'Client ki' },
   stampMeans: {
     coordinator:
-      'Woh wallet ke baare mein jo jaanti hai, write par usse baad ka time lagati hai: ghadi peeche ho, tab bhi dekhi hui cheez badal jaati hai.',
+      'Coordinator woh replica hai jo write leta hai. Woh us key ke har dekhe hue version se baad ka timestamp lagata hai, isliye clock skew mein bhi write un versions ki jagah le leta hai.',
     client:
-      'Peeche chalti ghadi pehle se likhe hue se bhi haar jaati hai. Phone ki ghadi wahi maani gayi hai jo uski copy ki hai.',
+      'Clock skew mein peeche chalti ghadi ka write purani value se bhi haar sakta hai. Yahan client ki ghadi wahi maani gayi hai jo uske replica ki hai.',
   },
-  patience: 'Phone kitni der ruke',
-  deadline: 'Jawab ka wait',
-  deadlineTerm: 'deadline',
-  retries: 'Mana karne par phir koshish',
-  retriesTerm: 'retries, deadline ke andar',
+  patience: 'Client ke timeout aur retries',
+  deadline: 'phone jawab ka kitna wait kare',
+  deadlineTerm: 'Timeout',
+  retries: 'mana hone par, timeout ke andar',
+  retriesTerm: 'Retries',
   atMost: (p) => `zyada se zyada ${duration(p.time)}`,
   times: (p) => (p.times === 0 ? 'kabhi nahi' : `${count(p.times)} baar`),
   differs: 'har phone par alag',
-  byHand: (p) => `Haath se set kiya. Rule ka apna: ${p.own}.`,
-  asShipped: (p) => `Asli system ka number. Hamara: ${p.own}.`,
-  byService: (p) => `Is service ka apna. Rule mein hota: ${p.own}.`,
+  byHand: (p) => `Aapne set kiya hai. Mode ka default: ${p.own}.`,
+  asShipped: (p) => `Yeh asli system ka default hai. Hamara: ${p.own}.`,
+  byService: (p) => `Is service ne set kiya hai. Mode ka default: ${p.own}.`,
   on: 'chalu',
   off: 'band',
-  reset: 'Rule ke apne numbers wapas',
-  upkeep: 'Backup, repair aur phone ka wait',
+  reset: 'Mode ke defaults lagaiye',
+  upkeep: 'Sloppy quorum, repair aur timeout',
 };

@@ -1,44 +1,49 @@
-/** हिन्दी: the panel of the tunable rule. */
+/** हिन्दी: the quorum settings. */
 import { count, duration } from '../format.ts';
 import { inWords, ofCopies } from '../counted/hi.ts';
 import type { TunableMessages } from './en.ts';
 
+const quorums = (p: { write: string; read: string }): string =>
+  `Write ${p.write} का इंतज़ार करता है, read ${p.read} से पूछता है`;
+
 export const hi: TunableMessages = {
-  notOn: (p) => `अभी चालू: “${p.rule}”। यहाँ नंबर बदलिए, तो वही कट और टैप Tunable के साथ फिर चलेंगे।`,
-  locked: 'यह सिस्टम अपना नियम नहीं बदलता: नंबर जो भी हों, मेजॉरिटी से ही पूछता है।',
-  boxes: 'कॉपी',
+  title: 'Quorum settings',
+  notOn: (p) =>
+    `अभी mode ${p.rule} है। अगर यहाँ कोई नंबर बदलेंगे, तो वही रिक्वेस्ट और कट Tunable mode में फिर चलेंगे।`,
+  locked: 'इस सिस्टम का mode तय है: यह हमेशा majority quorum से चलता है, इसलिए R और W नहीं बदल सकते।',
+  boxes: 'Replica',
   box: {
-    both: 'लिखते समय इसका इंतज़ार, पढ़ते समय इससे सवाल: कॉमन',
-    write: 'लिखते समय इसका इंतज़ार',
-    read: 'पढ़ते समय इससे सवाल',
-    neither: 'कोई इसका इंतज़ार नहीं करता',
+    both: 'दोनों quorum में: overlap',
+    write: 'write quorum में',
+    read: 'read quorum में',
+    neither: 'किसी quorum में नहीं',
   },
-  legend: { write: 'लिखते समय इंतज़ार', read: 'पढ़ते समय सवाल', both: 'कॉमन' },
-  kept: { anywhere: 'हर वॉलेट की कॉपी', 'every-region': 'हर रीजन में कॉपी' },
-  keptWhere: (p) => `हर वॉलेट की अपनी जगहें होती हैं। यहाँ “${p.key}” की दिखाई हैं।`,
-  fewest: 'पहले कौन जवाब दे, नेटवर्क तय करता है। यहाँ सबसे कम कॉमन दिखाई हैं।',
-  replays: 'नंबर बदलने पर वही कट और टैप शुरू से फिर चलते हैं, तो अब तक मिले जवाब बदल सकते हैं।',
-  waits: (p) => ofCopies(`${count(p.need)} कॉपी`, p.where),
+  legend: { write: 'write quorum', read: 'read quorum', both: 'overlap' },
+  kept: { anywhere: 'हर key के replica (N)', 'every-region': 'हर रीजन में replica' },
+  keptWhere: (p) => `हर key के अपने replica होते हैं। यहाँ “${p.key}” के दिखाए हैं।`,
+  fewest:
+    'R और W के लिए नंबर चुनिए, या QUORUM जैसा consistency level। कौन-से replica पहले जवाब देंगे, यह नेटवर्क तय करता है; ऊपर सबसे छोटा overlap दिखाया है।',
+  replays: 'नंबर बदलने पर वही रिक्वेस्ट और कट शुरू से फिर चलते हैं, इसलिए अब तक मिले जवाब बदल सकते हैं।',
+  waits: (p) => ofCopies(`${count(p.need)} replica`, p.where),
   asks: (p) => ofCopies(count(p.need), p.where),
   shares: (p) => {
-    const some = `${inWords(p.shared)} कॉपी`;
-    const shared = { every: 'हर कॉपी', just: some, atLeast: `कम से कम ${some}` }[p.extent];
-    return `लिखते समय ${p.write} का इंतज़ार, पढ़ते समय ${p.read} से पूछना: ${shared} कॉमन।`;
+    const some = `${inWords(p.shared)} replica`;
+    const shared = { every: 'हर replica', just: some, atLeast: `कम से कम ${some}` }[p.extent];
+    return `${quorums(p)}: ${shared} पर overlap पक्का है।`;
   },
   sharesAtHome: (p) =>
-    `लिखते समय ${p.write} का इंतज़ार, पढ़ते समय ${p.read} से पूछना: एक ही रीजन में कम से कम ${inWords(p.shared)} कॉपी कॉमन; अलग रीजन में हो सकता है कोई कॉमन न हो।`,
-  misses: (p) =>
-    `लिखते समय ${p.write} का इंतज़ार, पढ़ते समय ${p.read} से पूछना: हो सकता है कोई कॉपी कॉमन न हो।`,
+    `${quorums(p)}: एक ही रीजन में कम से कम ${inWords(p.shared)} replica पर overlap पक्का है; अलग रीजन के बीच पक्का नहीं।`,
+  misses: (p) => `${quorums(p)}: quorum का overlap पक्का नहीं।`,
   standInsMiss: (p) =>
-    `लिखते समय ${p.write} का इंतज़ार, पढ़ते समय ${p.read} से पूछना: जहाँ बैकअप कॉपी ने बदलाव लिया, वहाँ हो सकता है कोई कॉपी कॉमन न हो।`,
-  notYet: 'एक कॉपी कॉमन होने भर से एक ही कहानी नहीं बनती:',
-  notEven: 'एक कॉपी कॉमन होती, तब भी एक ही कहानी पक्की नहीं थी:',
-  seeRun: 'वह रन देखिए जो इसे तोड़ता है।',
+    `${quorums(p)}: sloppy quorum में write कोई fallback ले सकता है, इसलिए overlap पक्का नहीं।`,
+  notYet: 'सिर्फ़ overlap से linearizability नहीं मिलती:',
+  notEven: 'अगर overlap होता, तब भी linearizability पक्की नहीं होती:',
+  seeRun: 'वह रन देखिए जिसमें यह टूटती है।',
   watch:
-    'कोई केबल नहीं कटी, और रिपेयर जवाब के बाद होता है। मीरा का पेमेंट सब कॉपियों तक पहुँचे, उससे पहले दोनों काउंटर बैलेंस देखते हैं।',
+    'Partition नहीं है, और read repair जवाब के बाद होता है। मीरा का पेमेंट सब replica तक पहुँचने से पहले ही दोनों काउंटर बैलेंस देखते हैं।',
   comeBack: 'ब्राउज़र का बैक बटन इस रन को वापस लाता है।',
 
-  whileCut: 'जब तक नेटवर्क कटा है',
+  whileCut: 'Network partition के दौरान',
   noticed: 'पता चलने के बाद से',
   ifCut: {
     'island-city': 'अगर साउथ मुंबई कट जाए',
@@ -48,71 +53,72 @@ export const hi: TunableMessages = {
   ifCutOther: (p) => `अगर ${p.cut} कट जाए`,
   cutLine: (p) => `${p.ifCut}: ${p.clauses}।`,
   others: 'बाक़ी सब',
-  goesRound: 'मैसेज घूमकर जाते हैं, सब अब भी जुड़े हैं',
+  goesRound: 'मैसेज दूसरे रास्ते से जाते हैं, इसलिए partition नहीं होता',
   side: (p) =>
     p.standIns === 0
       ? `${p.side} (${p.of} में से ${p.copies})`
-      : `${p.side} (${p.of} में से ${p.copies}, और ${p.standIns} बैकअप)`,
+      : `${p.side} (${p.of} में से ${p.copies}, और ${p.standIns} fallback)`,
   can: (p) => {
     const verb = p.many ? 'सकते हैं' : 'सकता है';
-    if (p.can === 'neither') return `${p.who} न लिख ${verb}, न पढ़ ${verb}`;
-    if (p.can === 'read') return `${p.who} सिर्फ़ पढ़ ${verb}, लिख नहीं`;
-    if (p.can === 'write') return `${p.who} सिर्फ़ लिख ${verb}, पढ़ नहीं`;
-    return `${p.who} ${p.again ? 'दोनों कर' : 'लिख और पढ़'} ${verb}`;
+    if (p.can === 'neither') return `${p.who} न write कर ${verb}, न read`;
+    if (p.can === 'read') return `${p.who} सिर्फ़ read कर ${verb}, write नहीं`;
+    if (p.can === 'write') return `${p.who} सिर्फ़ write कर ${verb}, read नहीं`;
+    return `${p.who} ${p.again ? 'दोनों' : 'write और read दोनों'} कर ${verb}`;
   },
-  payNeedsBoth: 'पेमेंट में पहले पढ़ना है, फिर लिखना: दोनों चाहिए।',
-  storiesPart: 'जहाँ एक से ज़्यादा तरफ़ पेमेंट हो सकता है, वहाँ कहानियाँ अलग हो सकती हैं।',
+  payNeedsBoth: 'पेमेंट पहले read करता है, फिर write: उसे दोनों quorum चाहिए।',
+  storiesPart: 'अगर एक से ज़्यादा हिस्से पेमेंट लें, तो replica diverge हो सकते हैं।',
   tooFew: (p) =>
-    `जिस तरफ़ ${count(p.write)} से कम कॉपी हों, वहाँ लिखना बंद; ${count(p.read)} से कम हों, तो पढ़ना बंद।`,
+    `जिस तरफ़ ${count(p.write)} से कम replica हों, वहाँ write नहीं होता; जहाँ ${count(p.read)} से कम हों, वहाँ read नहीं होता।`,
 
-  write: 'लिखते समय इंतज़ार',
-  read: 'पढ़ते समय सवाल',
-  number: 'कितनी कॉपी',
+  write: 'Write quorum (W)',
+  read: 'Read quorum (R)',
+  number: 'कितने replica',
   fewer: 'एक कम',
   more: 'एक ज़्यादा',
   of: (p) => `/ ${p.of}`,
-  stands: 'कोई कॉपी न मिले, तो कौन गिना जाए',
-  quorumTerm: 'क्वोरम',
-  strict: 'सिर्फ़ असली कॉपी',
-  strictTerm: 'स्ट्रिक्ट',
-  sloppy: 'बैकअप कॉपी भी',
-  sloppyTerm: 'स्लॉपी',
-  sloppyIdle: 'यहाँ हर जगह एक कॉपी है, बैकअप के लिए कोई बचा ही नहीं: दोनों से एक ही नतीजा।',
-  repair: 'पढ़ते समय पुरानी कॉपी मिले, तो',
-  repairTerm: 'रीड रिपेयर',
+  stands: 'replica ऑफ़लाइन हो, तो कौन गिना जाए',
+  quorumTerm: 'Quorum का प्रकार',
+  strict: 'सिर्फ़ key के अपने replica',
+  strictTerm: 'Strict quorum',
+  sloppy: 'fallback मशीनें भी',
+  sloppyTerm: 'Sloppy quorum',
+  sloppyIdle:
+    'यहाँ हर मशीन पहले से replica है, fallback के लिए कोई नहीं बची: sloppy और strict का नतीजा एक ही है।',
+  repair: 'जब read को stale replica मिले',
+  repairTerm: 'Read repair',
   repairs: {
-    off: 'वैसा ही रहने देना',
-    async: 'पहले जवाब, फिर ठीक करना',
-    blocking: 'पहले ठीक करना, फिर जवाब',
+    off: 'बंद',
+    async: 'Async: पहले जवाब, फिर repair',
+    blocking: 'Blocking: पहले repair, फिर जवाब',
   },
-  hints: 'ऑफ़लाइन कॉपी के लिए पर्ची रखना',
-  hintsTerm: 'हिंटेड हैंडऑफ़',
-  compare: 'कॉपियों का हिसाब मिलाना',
-  compareTerm: 'एंटी-एंट्रॉपी',
+  hints: 'ऑफ़लाइन replica के write सँभालकर रखना',
+  hintsTerm: 'Hinted handoff',
+  compare: 'replica आपस में डेटा मिलाते हैं',
+  compareTerm: 'Anti-entropy',
   never: 'कभी नहीं',
   every: (p) => `हर ${duration(p.every)} पर`,
-  stamp: 'लिखने पर किसकी घड़ी का समय',
-  stampTerm: 'सबसे नया जीतता है',
-  stamps: { coordinator: 'जो कॉपी बदलाव लेती है, उसकी', client: 'फ़ोन की' },
+  stamp: 'timestamp किसकी घड़ी से लगे',
+  stampTerm: 'Last write wins',
+  stamps: { coordinator: 'Coordinator की', client: 'क्लाइंट की' },
   stampMeans: {
     coordinator:
-      'वह वॉलेट के बारे में जो जानती है, बदलाव पर उससे बाद का समय लगाती है: घड़ी पीछे हो, तब भी देखी हुई चीज़ बदल जाती है।',
+      'Coordinator वह replica है जो write लेता है। वह उस key के हर देखे हुए वर्ज़न से बाद का timestamp लगाता है, इसलिए clock skew में भी write उन वर्ज़न की जगह ले लेता है।',
     client:
-      'पीछे चलती घड़ी पहले से लिखे हुए से भी हार जाती है। फ़ोन की घड़ी वही मानी गई है जो उसकी कॉपी की है।',
+      'Clock skew में पीछे चलती घड़ी का write पुरानी वैल्यू से भी हार सकता है। यहाँ क्लाइंट की घड़ी वही मानी गई है जो उसके replica की है।',
   },
-  patience: 'फ़ोन कितनी देर रुके',
-  deadline: 'जवाब का इंतज़ार',
-  deadlineTerm: 'डेडलाइन',
-  retries: 'मना करने पर फिर कोशिश',
-  retriesTerm: 'रीट्राई, डेडलाइन के अंदर',
+  patience: 'क्लाइंट के timeout और retry',
+  deadline: 'फ़ोन जवाब का कितना इंतज़ार करे',
+  deadlineTerm: 'Timeout',
+  retries: 'मना होने पर, timeout के अंदर',
+  retriesTerm: 'Retry',
   atMost: (p) => `ज़्यादा से ज़्यादा ${duration(p.time)}`,
   times: (p) => (p.times === 0 ? 'कभी नहीं' : `${count(p.times)} बार`),
   differs: 'हर फ़ोन पर अलग',
-  byHand: (p) => `हाथ से सेट किया। नियम का अपना: ${p.own}।`,
-  asShipped: (p) => `असली सिस्टम का नंबर। हमारा: ${p.own}।`,
-  byService: (p) => `इस सर्विस का अपना। नियम में होता: ${p.own}।`,
+  byHand: (p) => `आपने सेट किया है। Mode का डिफ़ॉल्ट: ${p.own}।`,
+  asShipped: (p) => `यह असली सिस्टम का डिफ़ॉल्ट है। हमारा: ${p.own}।`,
+  byService: (p) => `इस सर्विस ने सेट किया है। Mode का डिफ़ॉल्ट: ${p.own}।`,
   on: 'चालू',
   off: 'बंद',
-  reset: 'नियम के अपने नंबर वापस',
-  upkeep: 'बैकअप, रिपेयर और फ़ोन का इंतज़ार',
+  reset: 'Mode के डिफ़ॉल्ट लगाइए',
+  upkeep: 'Sloppy quorum, repair और timeout',
 };

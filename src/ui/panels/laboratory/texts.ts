@@ -7,9 +7,10 @@ type Estimate = { readonly low: number; readonly high: number };
 
 /** A space that never breaks, as before every unit. */
 const of = (value: string, unit: string): string => `${value}\u00a0${unit}`;
-/** 0.999 as "99.9 %", without the digits that only a computer sees. */
-export const percent = (share: number): string =>
-  of(String(Number((share * 100).toPrecision(12))), '%');
+/** 0.999 as "99.9", without the digits that only a computer sees. */
+const hundredths = (share: number): string => String(Number((share * 100).toPrecision(12)));
+export const percent = (share: number): string => of(hundredths(share), '%');
+const percentile = (share: number): string => `p${hundredths(share)}`;
 export const millis = (ms: number): string => of(String(ms), 'ms');
 
 /** What the row is about; the numbers R and W, where there are any, stand beside it. */
@@ -19,9 +20,9 @@ export function subjectText(
 ): string {
   switch (subject.kind) {
     case 'read-time':
-      return subjects.readTime({ share: percent(subject.share) });
+      return subjects.readTime({ share: percentile(subject.share) });
     case 'write-time':
-      return subjects.writeTime({ share: percent(subject.share) });
+      return subjects.writeTime({ share: percentile(subject.share) });
     case 'fresh':
       return subject.t === 0
         ? subjects.freshAtOnce
@@ -31,7 +32,7 @@ export function subjectText(
     case 'leader-mean':
       return subjects.leaderMean;
     case 'leader-time':
-      return subjects.leaderTime({ share: percent(subject.share) });
+      return subjects.leaderTime({ share: percentile(subject.share) });
     case 'split-vote':
       return subjects.splitVote({ share: percent(subject.latency) });
     case 'answers':

@@ -40,7 +40,7 @@ function Group({ says, group }: Place) {
   const title = says.protocol({
     name: words.rules[modes[0]!].system,
     rules: list(
-      modes.map((mode) => `“${words.rules[mode].name}”`),
+      modes.map((mode) => words.rules[mode].term),
       words.and,
     ),
   });
@@ -48,7 +48,7 @@ function Group({ says, group }: Place) {
   return (
     <details className="mistakes-other">
       <summary>{title}</summary>
-      <p className="second">{says.otherRule({ rule: words.rules[rule].name })}</p>
+      <p className="second">{says.otherRule({ rule: words.rules[rule].term })}</p>
       <Mistakes says={says} group={group} legend={<span className="sr-only">{title}</span>} />
     </details>
   );

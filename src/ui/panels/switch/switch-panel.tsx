@@ -36,7 +36,7 @@ export function SwitchPanel() {
         >
           <RuleIcon mode={mode} />
           <span>
-            <b>{says.to({ rule: rules[mode].name })}</b>
+            <b>{says.to({ rule: rules[mode].term })}</b>
             <small>{BEGINS[mode][language]}</small>
           </span>
         </button>

@@ -103,7 +103,7 @@ function Now() {
   );
   return (
     <div className="time-now">
-      {first !== null && <p>{says.ofFirst({ rule: words.rules[first].name })}</p>}
+      {first !== null && <p>{says.ofFirst({ rule: words.rules[first].term })}</p>}
       <b>{exactMoment(playhead)}</b>
       {cameFrom !== null && cameFrom > playhead && (
         <button type="button" className="link" onClick={() => look(cameFrom)}>

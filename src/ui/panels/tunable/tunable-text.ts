@@ -107,7 +107,7 @@ export function valueText(says: TunableMessages, field: RuleField, values: RuleV
     case 'write':
       return String(values[field]);
     case 'quorum':
-      return says[values.quorum];
+      return says[`${values.quorum}Term`];
     case 'readRepair':
       return says.repairs[values.readRepair];
     case 'dynamo.hintedHandoff':

@@ -33,20 +33,18 @@ export function TunablePanel() {
 }
 
 function Tunable() {
-  const words = useWords();
   const says = useTunableWords();
   const tuner = useTuner();
-  const title = words.rules.tunable.term;
   if (tuner === null || isVoted(tuner.tunable.rule)) {
     return (
-      <Panel title={title}>
+      <Panel title={says.title}>
         <p>{says.locked}</p>
       </Panel>
     );
   }
   const { agreement } = tuner.tunable;
   return (
-    <Panel title={title}>
+    <Panel title={says.title}>
       <div className="tunable">
         <OtherRule tuner={tuner} />
         <CopyCount tuner={tuner} />
@@ -73,7 +71,7 @@ function OtherRule({ tuner: { tunable } }: { readonly tuner: Tuner }) {
   const words = useWords();
   const says = useTunableWords();
   if (tunable.mode === tunable.rule) return null;
-  return <p className="tunable-other">{says.notOn({ rule: words.rules[tunable.mode].name })}</p>;
+  return <p className="tunable-other">{says.notOn({ rule: words.rules[tunable.mode].term })}</p>;
 }
 
 /**

@@ -21,7 +21,7 @@ function Choice<T extends string | number>(props: {
   readonly label: string;
   readonly term: string;
   readonly value: T;
-  readonly options: readonly (readonly [value: T, says: string, term?: string])[];
+  readonly options: readonly (readonly [value: T, says: string, gloss?: string])[];
   readonly choose: (value: T) => void;
   readonly children?: ReactNode;
 }) {
@@ -29,10 +29,10 @@ function Choice<T extends string | number>(props: {
   return (
     <fieldset>
       <legend>
-        {props.label} <small>({props.term})</small>
+        {props.term} <small>({props.label})</small>
       </legend>
       <div className="choices">
-        {props.options.map(([value, says, term]) => (
+        {props.options.map(([value, says, gloss]) => (
           <label key={value} className="choice">
             <input
               type="radio"
@@ -40,7 +40,7 @@ function Choice<T extends string | number>(props: {
               checked={value === props.value}
               onChange={() => props.choose(value)}
             />
-            {says} {term !== undefined && <small>({term})</small>}
+            {says} {gloss !== undefined && <small>({gloss})</small>}
           </label>
         ))}
       </div>
@@ -63,8 +63,8 @@ export function Upkeep({ tuner }: { readonly tuner: Tuner }) {
         term={says.quorumTerm}
         value={values.quorum}
         options={[
-          ['strict', says.strict, says.strictTerm],
-          ['sloppy', says.sloppy, says.sloppyTerm],
+          ['strict', says.strictTerm, says.strict],
+          ['sloppy', says.sloppyTerm, says.sloppy],
         ]}
         choose={(value) => tuner.set('quorum', value)}
       >
@@ -86,7 +86,7 @@ export function Upkeep({ tuner }: { readonly tuner: Tuner }) {
           checked={values['dynamo.hintedHandoff']}
           onChange={({ target }) => tuner.set('dynamo.hintedHandoff', target.checked)}
         />
-        <b>{says.hints}</b> <small>({says.hintsTerm})</small>
+        <b>{says.hintsTerm}</b> <small>({says.hints})</small>
       </label>
       <OriginNote tunable={tuner.tunable} field="dynamo.hintedHandoff" />
       <Choice
@@ -131,7 +131,7 @@ function PatienceControl({ tuner }: { readonly tuner: Tuner }) {
     <>
       <h3>{says.patience}</h3>
       <label className="field">
-        {says.deadline} <small>({says.deadlineTerm})</small>
+        {says.deadlineTerm} <small>({says.deadline})</small>
         <select
           value={deadline ?? ''}
           onChange={({ target }) => tuner.wait('deadline', Number(target.value))}
@@ -148,10 +148,10 @@ function PatienceControl({ tuner }: { readonly tuner: Tuner }) {
       </label>
       <div className="field retries">
         <span>
-          {says.retries} <small>({says.retriesTerm})</small>
+          {says.retriesTerm} <small>({says.retries})</small>
         </span>
         <Stepper
-          label={says.retries}
+          label={says.retriesTerm}
           value={retries ?? 0}
           min={0}
           max={Math.max(MOST_RETRIES, retries ?? 0)}
