@@ -51,7 +51,7 @@ const PANELS: readonly (readonly [name: string, open: (page: Page) => Promise<vo
     async (page) => {
       await openMenu({ page });
       await page.locator('[data-panel=tunable]').click();
-      await page.getByText('Stand-ins, repair and patience').click();
+      await page.getByText('Sloppy quorum, repair and timeouts').click();
     },
   ],
   [
@@ -116,10 +116,10 @@ test('free play and every panel are without a barrier, trap focus and give it ba
 test('focus that goes back up a long panel is never under its header', async ({ page }) => {
   await openRun(page, runOf('tunable'), 1_000_000);
   await openMenu({ page });
-  await rowOf({ page }, 'Tunable settings').click();
-  await page.getByText('Stand-ins, repair and patience').click();
+  await rowOf({ page }, 'Quorum settings').click();
+  await page.getByText('Sloppy quorum, repair and timeouts').click();
   const dialog = page.getByRole('dialog');
-  const control = dialog.getByRole('button', { name: /A read asks.*One more/ });
+  const control = dialog.getByRole('button', { name: /Read quorum.*One more/ });
   await control.focus();
   await page.keyboard.press('Tab');
   await control.evaluate((element) => {

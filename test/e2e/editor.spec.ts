@@ -176,7 +176,7 @@ test('what does not fit is told at its field, keeps it from running, and is undo
   const least = cable.getByLabel(en.fields.min);
   await least.fill('-5');
   await expect(least).toHaveAttribute('aria-invalid', 'true');
-  await expect(least).toHaveAccessibleDescription(/At least, in ms.*at least 0\.001\sms/);
+  await expect(least).toHaveAccessibleDescription(/Minimum, in ms.*at least 0\.001\sms/);
   await expect(button(editor, en.run)).toBeDisabled();
   await expect(editor.getByText(en.runsNot({ n: 1 }))).toBeVisible();
   // From the list of what is wrong to the field.

@@ -97,10 +97,10 @@ test('each deed of the panel is done, refused a second time, taken back and redo
   );
   await press(
     group(panel, hands.cable.extra).getByRole('button', { name: /^\+100/ }),
-    hands.done.extra({ cable: 'the harbour cable', by: 100_000 }),
+    hands.done.extra({ ...harbour, by: 100_000 }),
     hands.nothing.extra(harbour),
   );
-  await expect(cable(page, 'harbour')).toHaveAccessibleName(/\+100\sms, 20\s% lost/);
+  await expect(cable(page, 'harbour')).toHaveAccessibleName(/\+100\sms, 20\s% loss/);
   const table = panel.getByRole('table', { name: hands.cable.table });
   await table.getByRole('button', { name: 'Cut the Airoli cable' }).click();
   await expect(cable(page, 'airoli')).toHaveAccessibleName(/cut/);
@@ -131,7 +131,7 @@ test('who hears whom: one way, both ways, all that one says, held back and relea
   const cell = (from: string, to: string, shown: 'hears' | 'blocked' | 'held'): Locator =>
     panel.getByRole('button', { name: hands.pair.cell({ from, to, shown }), exact: true });
   await cell('Worli', 'BKC', 'hears').click();
-  await told(page, 'BKC no longer hears Worli.');
+  await told(page, 'Messages from Worli to BKC are blocked now.');
   await expect(page.locator('.map-way-block .map-chevron')).toHaveCount(3);
   await cell('BKC', 'Worli', 'hears').click();
   await expect(page.locator('.map-way-block')).toHaveCount(2);
@@ -140,17 +140,17 @@ test('who hears whom: one way, both ways, all that one says, held back and relea
   await panel
     .getByRole('button', { name: hands.pair.says({ place: 'Worli' }), exact: true })
     .click();
-  await told(page, 'Nobody hears Worli any more.');
+  await told(page, 'Messages from Worli are blocked now.');
   await expect(page.locator('.map-tag')).toHaveText([hands.mute.dumb]);
   await panel
     .getByRole('button', { name: hands.pair.says({ place: 'Worli' }), exact: true })
     .click();
-  await told(page, 'Everybody may hear Worli again.');
+  await told(page, 'Messages from Worli are no longer blocked.');
   await panel.getByRole('radio', { name: hands.pair.holds }).check();
   await cell('Andheri', 'Vashi', 'hears').click();
-  await told(page, 'What is said from Andheri to Vashi waits now.');
+  await told(page, 'Messages from Andheri to Vashi are held back now.');
   await cell('Andheri', 'Vashi', 'held').click();
-  await told(page, 'What was held back from Andheri to Vashi arrives now.');
+  await told(page, 'Held messages from Andheri to Vashi are delivered now.');
   await panel.getByRole('button', { name: hands.pair.hold.both }).click();
   await expect(cell('Nariman Point', 'Worli', 'held')).toBeVisible();
   await expect(cell('Worli', 'Nariman Point', 'held')).toBeVisible();
@@ -171,7 +171,7 @@ test('a tap on a sign and on a cable offers the deeds; a storm is dragged over t
   const { cables } = await rendered(page);
   const { x, y } = cables.find(({ fibre }) => fibre === 'harbour')!.points[20]!;
   await (isMobile ? page.touchscreen.tap(x, y) : page.mouse.click(x, y));
-  await tap(menu(page, 'the harbour cable').getByRole('button', { name: /^Slower by/ }));
+  await tap(menu(page, 'the harbour cable').getByRole('button', { name: /^Latency \+/ }));
   await expect(cable(page, 'harbour')).toHaveAttribute('data-strain', 'slow');
 
   await breakMore(page, 'weather');
@@ -225,7 +225,7 @@ test('by keyboard alone: menus, the grid, the storm moved by arrows, undo, and t
     })
     .focus();
   for (const key of ['ArrowRight', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
-  await told(page, 'BKC no longer hears Worli.');
+  await told(page, 'Messages from Worli to BKC are blocked now.');
   await panel.getByRole('button', { name: hands.parts.weather, exact: true }).focus();
   await page.keyboard.press('Enter');
   await panel.getByRole('button', { name: hands.weather.take }).focus();

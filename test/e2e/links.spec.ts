@@ -217,7 +217,7 @@ const BAD_FILES: readonly (readonly [name: string, text: string, says: RegExp])[
   [
     'a duration in words',
     file({ duration: 'long' }),
-    /“Length of the story, in s” should be a time.*\(duration\)/,
+    /“Duration, in s” should be a time.*\(duration\)/,
   ],
   [
     'a negative latency',

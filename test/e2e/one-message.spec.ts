@@ -65,7 +65,7 @@ for (const way of ['mouse', 'finger'] as const) {
     await page.locator('footer.bar').getByRole('button', { name: words.bar.undo }).click();
     await expect(page.locator('.toast')).toContainText('As if it never happened');
     await press(message.double);
-    await expect(page.locator('.toast')).toContainText('Sent twice: Asha’s request');
+    await expect(page.locator('.toast')).toContainText('Duplicated: Asha’s request');
     await press(message.hold);
     await expect(page.locator('.toast')).toContainText('Held back: Asha’s request');
     await expectReplay(page, ['double', 'hold']);
@@ -86,7 +86,7 @@ test('by keys alone, from the list of what is on its way @prove', async ({ page 
   await expect(list.getByRole('radio').first()).toBeChecked();
   for (const [deed, done] of [
     [message.drop, 'Dropped'],
-    [message.double, 'Sent twice'],
+    [message.double, 'Duplicated'],
     [message.hold, 'Held back'],
   ] as const) {
     await list.getByRole('radio').first().focus();
@@ -107,9 +107,9 @@ test('beside other systems: all are touched, and one without such a message says
   const spots = page.locator('.map-stage').first().locator('[data-message][data-weight=hero]');
   await spots.first().click();
   await inMenu(page, message.drop).click();
-  await expect(page.locator('.toast')).toContainText('Dropped: Asha’s request, passed on');
+  await expect(page.locator('.toast')).toContainText('Dropped: Asha’s request, forwarded');
   await expect(page.locator('.map-in-vain').first()).toHaveText(
-    'Not in this system: Asha’s request, passed on from Nariman Point to BKC',
+    'Not in this system: Asha’s request, forwarded from Nariman Point to BKC',
   );
 });
 

@@ -20,7 +20,7 @@ test('drawn back to before the repair, repaired earlier, and held beside what it
   await page.mouse.up();
   await expect(line).toHaveAttribute('aria-valuetext', /^(3\.9\d|4\.0\d)\ss of 6\.0\ss$/);
   await page.locator('footer.bar').getByRole('button', { name: words.bar.repairAll }).click();
-  await expect(page.getByText(/^Another future begins at/)).toBeVisible();
+  await expect(page.getByText(/^A new branch begins at/)).toBeVisible();
   await page.keyboard.press('t');
   const panel = page.getByRole('dialog', { name: time.title });
   const other = /^Compare with: With the repair of South Mumbai \d+\sms later$/;

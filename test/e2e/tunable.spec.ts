@@ -19,13 +19,13 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const visiting = (page: Page): Visit => ({ page, words, language: 'en' });
 const panel = (page: Page): Locator =>
-  page.getByRole('dialog', { name: words.rules.tunable.term, exact: true });
+  page.getByRole('dialog', { name: panelWords.title, exact: true });
 const number = (page: Page, field: 'write' | 'read'): Locator =>
   page.getByRole('spinbutton', { name: `${says[field]}: ${says.number}` });
 const step = (page: Page, field: 'write' | 'read', way: 'fewer' | 'more'): Locator =>
   on.button({ page }, `${says[field]}: ${says.number}: ${says[way]}`);
 const shares = (write: number, read: number, shared: number): string =>
-  says.shares({ write: `${write} copies`, read: String(read), shared, extent: 'atLeast' });
+  says.shares({ write: `${write} replicas`, read: String(read), shared, extent: 'atLeast' });
 
 /** The island city is cut off and both phones asked, under the rule that is right or silent. */
 async function inCrisis(page: Page): Promise<Visit> {
@@ -59,7 +59,7 @@ test('by keyboard: choose the rule, set W and R, and the same hands come out oth
     await expect(panel(page)).toContainText(shares(4, 3, 2));
     await expect(panel(page)).toContainText('North (3 of 5) can read, but not write.');
     await page.keyboard.press('2');
-    await expect(panel(page)).toContainText(says.misses({ write: '2 copies', read: '3' }));
+    await expect(panel(page)).toContainText(says.misses({ write: '2 replicas', read: '3' }));
     await page
       .getByRole('group', { name: says.read })
       .getByRole('radio', { name: 'QUORUM' })
@@ -118,7 +118,7 @@ test('by touch on a small phone: nothing to scroll sideways @touch-only @prove',
     await step(page, 'write', 'fewer').tap();
     await step(page, 'read', 'fewer').tap();
   }
-  await expect(panel(page)).toContainText(says.misses({ write: '1 copy', read: '1' }));
+  await expect(panel(page)).toContainText(says.misses({ write: '1 replica', read: '1' }));
   await page.locator('.tunable-rest summary').tap();
   await page.getByText(says.repairs.blocking).tap();
   const sideways = await page.evaluate(() =>

@@ -265,7 +265,9 @@ describe('catalogues', () => {
     expect(text).toContain('कट');
     const latin = of('hi').filter(([, , sentence]) => !/[ऀ-ॿ]/.test(sentence));
     // Names, terms of the trade and bare values stay as they are everywhere.
-    for (const [path] of latin) {
+    const panelTerms =
+      /^(mistakes\.(title|on)|tunablePanel\.(title|write|read|waits|legend\.\w+|\w+Term))$/;
+    for (const [path] of latin.filter(([each]) => !panelTerms.test(each))) {
       expect(path).toMatch(
         /^(bar\.(un|re)do|app\.name|places\.bkc|rules\.\w+\.(term|system)|keys\.names|tunablePanel\.of|opening\.letters\.\d\.(term|letter)|meters\.(ratio|\w+Term)|outcome\.sees|map\.(answer|brief|leader|groupCount|statements\.none)|operations\.at|about\.(seed|act\.fault))/,
       );

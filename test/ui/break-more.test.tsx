@@ -60,68 +60,69 @@ const amount = (group: string, name: string) => (panel: HTMLElement) =>
 
 const CASES: readonly Case[] = [
   {
-    part: 'A copy',
+    part: 'A replica',
     ...only((panel) => press('Pause', panel)),
-    done: 'BKC is paused: it neither hears nor acts, and forgets nothing.',
-    nothing: 'BKC does not run now: nothing to pause.',
+    done: 'BKC is paused: it handles no messages, and keeps its memory.',
+    nothing: 'BKC is not running: nothing to pause.',
     undone: 'Undone: BKC’s pause. As if it never happened.',
   },
   {
-    part: 'A copy',
-    ...only(amount('Its clock', '+2 s')),
+    part: 'A replica',
+    ...only(amount('Clock skew', '+2 s')),
     done: 'BKC’s clock is 2 s ahead now.',
-    nothing: 'BKC’s clock is so already.',
+    nothing: 'BKC’s clock is set to that already.',
     undone: 'Undone: the change of BKC’s clock. As if it never happened.',
   },
   {
-    part: 'A copy',
-    ...only(amount('Its disk', '+200 ms')),
-    done: 'Every write to BKC’s disk takes 200 ms longer now.',
-    nothing: 'BKC’s disk is so already.',
+    part: 'A replica',
+    ...only(amount('Disk latency', '+200 ms')),
+    done: 'Every fsync at BKC takes 200 ms longer now.',
+    nothing: 'BKC’s disk has that latency already.',
     undone: 'Undone: the change of BKC’s disk. As if it never happened.',
   },
   {
     part: 'A cable',
-    ...only(amount('It loses', '5 %')),
-    done: 'The coast road cable loses 5 % of what enters it now.',
-    nothing: 'The coast road cable loses just that already.',
-    undone: 'Undone: what the coast road cable was made to lose. As if it never happened.',
+    ...only(amount('Packet loss', '5 %')),
+    done: 'The coast road cable has 5 % packet loss now.',
+    nothing: 'The coast road cable has that packet loss already.',
+    undone: 'Undone: the change of the coast road cable’s packet loss. As if it never happened.',
   },
   {
     part: 'A cable',
-    ...only(amount('Each crossing takes longer by', '+100 ms')),
-    done: 'Every crossing of the coast road cable takes 100 ms longer now.',
-    nothing: 'The coast road cable takes just that long already.',
-    undone: 'Undone: the change of the coast road cable’s delay. As if it never happened.',
+    ...only(amount('Added latency, each way', '+100 ms')),
+    done: 'The coast road cable has 100 ms more latency now.',
+    nothing: 'The coast road cable has that latency already.',
+    undone: 'Undone: the change of the coast road cable’s latency. As if it never happened.',
   },
   {
-    part: 'Who hears whom',
+    part: 'Reachability',
     ...only((panel) => press('Block one way', panel)),
-    done: 'Worli no longer hears Nariman Point.',
-    nothing: 'Blocked already from Nariman Point to Worli.',
-    undone: 'Undone: the block from Nariman Point to Worli. As if it never happened.',
+    done: 'Messages from Nariman Point to Worli are blocked now.',
+    nothing: 'Messages from Nariman Point to Worli are blocked already.',
+    undone: 'Undone: the block on messages from Nariman Point to Worli. As if it never happened.',
   },
   {
-    part: 'Who hears whom',
+    part: 'Reachability',
     ...only((panel) => press('Block both ways', panel)),
-    done: 'Nariman Point and Worli no longer hear each other.',
-    nothing: 'Blocked already between Nariman Point and Worli.',
-    undone: 'Undone: the block between Nariman Point and Worli. As if it never happened.',
+    done: 'Messages between Nariman Point and Worli are blocked now.',
+    nothing: 'Messages between Nariman Point and Worli are blocked already.',
+    undone:
+      'Undone: the block on messages between Nariman Point and Worli. As if it never happened.',
   },
   {
-    part: 'Who hears whom',
+    part: 'Reachability',
     ...only((panel) => {
       fireEvent.click(within(panel).getByRole('radio', { name: 'holds back' }));
       press('Hold back one way', panel);
     }),
-    done: 'What is said from Nariman Point to Worli waits now. Nothing of it is lost.',
-    nothing: 'Held back already from Nariman Point to Worli.',
-    undone: 'Undone: the hold from Nariman Point to Worli. As if it never happened.',
+    done: 'Messages from Nariman Point to Worli are held back now. None is lost.',
+    nothing: 'Messages from Nariman Point to Worli are held back already.',
+    undone: 'Undone: the hold on messages from Nariman Point to Worli. As if it never happened.',
   },
   {
     part: 'A phone',
     ...only((panel) => press('Vashi', within(panel).getByRole('group', { name: 'It is at' }))),
-    done: 'Asha is at Vashi now and asks the copy there.',
+    done: 'Asha is at Vashi now and uses the replica there.',
     nothing: 'Asha is at Vashi already.',
     undone: 'Undone: Asha’s move to Vashi. As if it never happened.',
   },
@@ -159,7 +160,7 @@ describe('a hand', () => {
     fireEvent.click(
       await within(panel).findByRole('button', { name: 'BKC is down: Restart' }, SOON),
     );
-    await told(house, 'BKC runs again, with what its disk kept.');
+    await told(house, 'BKC restarted and recovered from its disk.');
     await waitFor(
       () => expect(within(panel).queryByRole('button', { name: /BKC is down/ })).toBeNull(),
       SOON,
@@ -168,7 +169,7 @@ describe('a hand', () => {
 
   it('takes any amount that fits, typed and sent with Enter', async () => {
     const { house, panel } = await opened();
-    const clock = within(panel).getByRole('group', { name: 'Its clock' });
+    const clock = within(panel).getByRole('group', { name: 'Clock skew' });
     pick('Other, in ms', '-750', clock);
     fireEvent.submit(within(clock).getByLabelText('Other, in ms'));
     await told(house, 'BKC’s clock is 750 ms behind now.');
@@ -180,41 +181,39 @@ describe('a hand', () => {
 describe('who hears whom', () => {
   it('closes and opens one way per cell, whole rows and columns, and walks by arrow keys', async () => {
     const { house, panel } = await opened();
-    press('Who hears whom', panel);
-    const grid = within(panel).getByRole('table', { name: 'Who hears whom' });
-    within(grid).getByRole('button', { name: 'Worli hears Nariman Point' }).focus();
+    press('Reachability', panel);
+    const grid = within(panel).getByRole('table', { name: 'Who can reach whom' });
+    within(grid).getByRole('button', { name: 'Nariman Point to Worli: reachable' }).focus();
     const step = (key: string): void => {
       fireEvent.keyDown(document.activeElement!, { key });
     };
     step('ArrowRight');
-    expect(document.activeElement).toHaveAccessibleName('BKC hears Nariman Point');
+    expect(document.activeElement).toHaveAccessibleName('Nariman Point to BKC: reachable');
     step('ArrowDown');
-    expect(document.activeElement).toHaveAccessibleName('BKC hears Worli');
+    expect(document.activeElement).toHaveAccessibleName('Worli to BKC: reachable');
     // Over the diagonal, to the heading.
     step('ArrowLeft');
     step('ArrowLeft');
-    expect(document.activeElement).toHaveAccessibleName('All that Worli says');
+    expect(document.activeElement).toHaveAccessibleName('All that Worli sends');
     fireEvent.click(document.activeElement!);
-    await told(house, 'Nobody hears Worli any more.');
+    await told(house, 'Messages from Worli are blocked now.');
     expect(faults(house).blocked).toHaveLength(4);
     cell('Worli to BKC: blocked')(panel);
-    await told(house, 'BKC may hear Worli again.');
+    await told(house, 'Messages from Worli to BKC are no longer blocked.');
     expect(faults(house).blocked).toHaveLength(3);
-    press('All that Vashi hears', panel);
-    await told(house, 'Vashi no longer hears anybody.');
+    press('All that Vashi receives', panel);
+    await told(house, 'Messages to Vashi are blocked now.');
   });
 
   it('says where no cable is left and who stands still', async () => {
     const { house, panel } = await opened();
-    press('Who hears whom', panel);
+    press('Reachability', panel);
     house.theatre.app.actions.cut(['mahim-causeway', 'dadar-sion-rail', 'harbour']);
     house.theatre.app.actions.hand({ kind: 'pause', host: 'vashi' });
     house.settle();
     house.theatre.app.actions.hand({ kind: 'pause', host: 'vashi' });
     faults(house);
-    expect(
-      within(panel).getByRole('button', { name: 'Worli to BKC: no cable left' }),
-    ).toBeVisible();
+    expect(within(panel).getByRole('button', { name: 'Worli to BKC: no route' })).toBeVisible();
     expect(
       within(panel).getByRole('button', { name: /^BKC to Vashi: one of them is down or paused$/ }),
     ).toBeVisible();
@@ -240,7 +239,7 @@ it('in a storm the table of cables shows the storm’s share of the loss beside 
   expect(faults(house).fibres['coast-road']?.loss).toBe(0.2);
   expect(cells()[0]).toContain('in a storm');
   expect(loss()).toBe(share(0.25));
-  const now = within(panel).getByRole('region', { name: 'Broken now' });
+  const now = within(panel).getByRole('region', { name: 'Active faults' });
   expect(now).toHaveTextContent(/Coast road is in a storm · \d/);
 });
 

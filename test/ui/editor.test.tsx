@@ -137,7 +137,7 @@ it('a cable varies by any law, and what the law comes to is said', async () => {
     expect(problemsOf(draftIn(house))).toEqual([]);
   }
   expect(panel).toHaveTextContent(en.part({ n: 1, share: '90' }));
-  expect(panel).toHaveTextContent(/Half of them take at most 2\d\sms, one in a hundred more than/);
+  expect(panel).toHaveTextContent(/Latency: p50 2\d\sms, p99 \d/);
   // Two figures that say the same would say nothing.
   change(kind, 'uniform');
   change(within(panel).getByLabelText(en.fields.min), '19.5');
@@ -241,11 +241,11 @@ it('tells what went with a place; of a list only the newest stands open', async 
   const remove = en.remove({ what: en.things.sites({ name: 'Vashi' }) });
   fireEvent.click(within(panel).getByRole('button', { name: remove }));
   expect(panel).toHaveTextContent(
-    'It can run. Went with it: 3 cables, 1 machine and 1 named cut. Undo edit brings all back.',
+    'It can run. Removed with it: 3 cables, 1 machine and 1 named cut. Undo edit brings all back.',
   );
   expect(within(panel).getByText(en.sections.sites).closest('summary')).toHaveFocus();
   fireEvent.click(within(panel).getByRole('button', { name: en.undo }));
-  expect(panel).not.toHaveTextContent('Went with it');
+  expect(panel).not.toHaveTextContent('Removed with it');
   expect(draftIn(house).hosts).toHaveLength(5);
   for (const n of [1, 2]) {
     fireEvent.click(within(panel).getByRole('button', { name: en.add.site }));

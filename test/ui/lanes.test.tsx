@@ -149,7 +149,11 @@ test('each has its rule and its evidence; without the others there is the page a
   expect(house.state().mode).not.toBe('tunable');
   // What stands in several systems says in which.
   fireEvent.click(system(2).getByRole('button', { name: /^Settings, system 2: N.5, R.3, W.3/ }));
-  const numbers = await screen.findByRole('dialog', { name: /^Tunable.*System 2 of 3/ }, SOON);
+  const numbers = await screen.findByRole(
+    'dialog',
+    { name: /^Quorum settings.*System 2 of 3/ },
+    SOON,
+  );
   fireEvent.click(within(numbers).getByRole('button', { name: buttons.close }));
   fireEvent.click(system(3).getByRole('button', { name: /No answers yet/ }));
   const why = await screen.findByRole(

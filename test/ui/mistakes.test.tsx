@@ -21,7 +21,7 @@ const OLDER_WINS = says.list['lww-keeps-older'].name;
 async function openMistakes(house: House): Promise<HTMLElement> {
   house.settle();
   openMenu(house);
-  fireEvent.click(screen.getByRole('button', { name: /^Broken on purpose/ }));
+  fireEvent.click(screen.getByRole('button', { name: /^Injected bugs/ }));
   return screen.findByRole('dialog', { name: says.title }, PATIENTLY);
 }
 const mistake = (panel: HTMLElement, name: string): HTMLElement =>
@@ -168,8 +168,8 @@ it('shows one: random runs until one breaks, opened before the breach and held a
   expect(playhead - begun).toBeGreaterThan(1_500_000);
   expect(playhead - begun).toBeLessThan(2_500_000);
   // What no customer was told yet is pointed at, and stands in the copy that is opened.
-  const told = screen.getByText(new RegExp(`^Broken just now: “${promise}”`)).textContent;
-  const [, host, entry] = / (place-\d) leads, and does not have entry (\d+) /.exec(told)!;
+  const told = screen.getByText(new RegExp(`^Violated just now: “${promise}”`)).textContent;
+  const [, host, entry] = / (place-\d) is leader, but does not have log entry (\d+) /.exec(told)!;
   expect(house.state()).toMatchObject({ panel: 'inspector', inspected: host });
   expect(Number(entry)).toBeGreaterThan(0);
   // It really breaks here, and only with the mistake.

@@ -54,7 +54,7 @@ const goOn = (house: House): void => {
 
 test('the list says who, to whom and what; a request that is dropped leaves its owner without an answer', async () => {
   const [house, panel] = await opened(request);
-  const list = within(panel).getByRole('group', { name: 'On its way now' });
+  const list = within(panel).getByRole('group', { name: 'In flight now' });
   const first = within(list).getByRole('radio', { name: /^Asha’s request.* · pay ₹400$/ });
   expect(first).toBeChecked();
   deed(panel, 'Drop it');
@@ -81,17 +81,17 @@ test('held back it stands among what is broken, and is let go from there', async
   const [house, panel] = await opened(request);
   deed(panel, 'Hold it back');
   await told(house, 'Held back: Asha’s request. It waits where it arrives.');
-  const now = within(panel).getByRole('region', { name: 'Broken now' });
-  deed(now, 'Held back: Asha’s request: Let it go');
-  await told(house, 'Let go: Asha’s request.');
+  const now = within(panel).getByRole('region', { name: 'Active faults' });
+  deed(now, 'Held back: Asha’s request: Release it');
+  await told(house, 'Released: Asha’s request.');
   goOn(house);
   expect(house.state().slice.phones[0]!.last).toMatchObject({ outcome: 'ok' });
 });
 
 test('sent twice it is paid once', async () => {
   const [house, panel] = await opened(passedOn);
-  deed(panel, 'Send it twice');
-  await told(house, 'Sent twice: Asha’s request, passed on from Nariman Point to BKC.');
+  deed(panel, 'Duplicate it');
+  await told(house, 'Duplicated: Asha’s request, forwarded from Nariman Point to BKC.');
   goOn(house);
   expect(house.state().slice.phones[0]).toMatchObject({ balance: 200 });
 });
@@ -139,7 +139,7 @@ test('several under one press: which of them is asked first', async () => {
   const copies = within(which).getAllByRole('button');
   expect(copies.length).toBeGreaterThan(1);
   const name = copies[1]!.textContent;
-  expect(name).toMatch(/^A copy from Nariman Point to .*, for Asha · pay ₹400$/);
+  expect(name).toMatch(/^A replication message from Nariman Point to .*, for Asha · pay ₹400$/);
   fireEvent.click(copies[1]!);
   fireEvent.click(
     within(screen.getByRole('group', { name })).getByRole('button', { name: 'Drop it' }),
@@ -152,12 +152,12 @@ test('on the map a press on a message offers the three deeds; another rule says 
   const theatre = await onMap(passedOn, 'cp');
   const { app, settle } = theatre;
   await press(flying(theatre, passedOn)!.id);
-  const menu = screen.getByRole('group', { name: /^Asha’s request, passed on/ });
+  const menu = screen.getByRole('group', { name: /^Asha’s request, forwarded/ });
   const deeds = within(menu).getAllByRole('button');
   expect(deeds.map(({ textContent }) => textContent)).toEqual([
     'Drop it',
     'Hold it back',
-    'Send it twice',
+    'Duplicate it',
   ]);
   fireEvent.click(deeds[0]!);
   settle();
@@ -168,6 +168,6 @@ test('on the map a press on a message offers the three deeds; another rule says 
     theatre.until(({ slice }) => slice.faults.messages?.inVain.length === 1, 120_000);
   });
   expect(
-    await screen.findByText(/^Not under this rule: .*Asha’s request, passed on/, {}, SOON),
+    await screen.findByText(/^No effect in this mode: .*Asha’s request, forwarded/, {}, SOON),
   ).toBeInTheDocument();
 });

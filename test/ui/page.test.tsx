@@ -198,8 +198,7 @@ describe('free play', () => {
     house.theatre.app.actions.openFile('{"version":1,"name":"x"}');
     house.settle();
     // By the name people know, and as it stands in the file.
-    const said =
-      /This file cannot be opened\. Line 1: “Length of the story, in s” is missing\. \(duration\)/;
+    const said = /This file cannot be opened\. Line 1: “Duration, in s” is missing\. \(duration\)/;
     expect(await screen.findByText(said, {}, SOON)).toBeVisible();
     house.theatre.app.actions.openFile('not json');
     house.settle();
@@ -272,7 +271,7 @@ describe('free play', () => {
     const about = screen.getByRole('dialog', { name: 'About this run' });
     const named = (text: RegExp) => within(about).findByText(text);
     expect(await named(/^\d+\.\d\ss: Worli’s pause$/)).toBeVisible();
-    expect(await named(/^\d+\.\d\ss: the block from BKC to Vashi$/)).toBeVisible();
+    expect(await named(/^\d+\.\d\ss: the block on messages from BKC to Vashi$/)).toBeVisible();
   });
 
   it('tells the scenario’s own acts from those of hands, both in order', async () => {

@@ -41,18 +41,18 @@ it('goes on under the other rule from that moment, says so, and can be taken bac
   expect(lit()).toMatch(/^CP/);
   // Beside the toggle it is offered in a partition only.
   expect(screen.queryByRole('button', { name: NOW })).toBeNull();
-  await switchTo(house, 'Always answer');
+  await switchTo(house, 'AP');
   expect(switches(house)).toMatchObject([{ service: 'main', mode: 'ap' }]);
   expect(house.state().mode).toBe('cp');
   expect(lit()).toMatch(/^AP/);
-  const told = await screen.findByText('The rule from now on: Always answer.', {}, SOON);
+  const told = await screen.findByText('The mode from now on: AP.', {}, SOON);
   expect(told.closest('[role="status"], [aria-live]')).not.toBeNull();
   // The one beside the sentence goes with it.
   fireEvent.click(
     screen.getAllByRole('button', { name: 'Undo' }).find((one) => !one.closest('.toast'))!,
   );
   house.settle();
-  const undone = 'Undone: the change of the rule. As if it never happened.';
+  const undone = 'Undone: the mode switch. As if it never happened.';
   expect(await screen.findByText(undone, {}, SOON)).toBeInTheDocument();
   house.until(({ slice }) => slice.switched === null);
   house.settle();
@@ -67,7 +67,7 @@ it('is named by all that names the rule: About this run, the totals and the pict
   act(() => openPanel('about'));
   await screen.findByText(/a Raft cluster runs in this page/, {}, SOON);
   act(() => openPanel(null));
-  await switchTo(house, 'Always answer');
+  await switchTo(house, 'AP');
   act(() => openPanel('about'));
   await screen.findByText(/a Dynamo-style cluster runs in this page/, {}, SOON);
   const { words } = house;
@@ -79,7 +79,7 @@ it('is named by all that names the rule: About this run, the totals and the pict
 it('stays in its own run where the other rules stand beside it', async () => {
   const house = await openHouse({ free: true });
   house.until(({ slice }) => slice.time > 500_000);
-  await switchTo(house, 'Always answer');
+  await switchTo(house, 'AP');
   fireEvent.click(screen.getByRole('button', { name: house.words.bar.beside }));
   await screen.findByRole('region', { name: lanes.title }, SOON);
   house.settle();
@@ -91,7 +91,7 @@ it('stays in its own run where the other rules stand beside it', async () => {
 it('is forgotten by whoever chooses a rule for the whole run', async () => {
   const house = await openHouse({ free: true });
   house.until(({ slice }) => slice.time > 500_000);
-  await switchTo(house, 'Always answer');
+  await switchTo(house, 'AP');
   fireEvent.click(screen.getByRole('radio', { name: /^CP/ }));
   house.until(({ run, slice }) => run.interventions.length === 0 && slice.switched === null);
   expect(house.state().mode).toBe('cp');

@@ -104,7 +104,7 @@ test('that a hand in the past has begun another future is said', async () => {
   house.settle();
   actions.cut(['airoli']);
   house.settle();
-  expect(await screen.findByText(/^Another future begins at/)).toBeVisible();
+  expect(await screen.findByText(/^A new branch begins at/)).toBeVisible();
   const said = says.forked({
     at: house.state().playhead - 1,
     missing: ['the cut of South Mumbai', 'Ravi’s ₹300'],

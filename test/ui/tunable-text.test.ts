@@ -33,22 +33,26 @@ describe('what a write and a read share', () => {
     (await said(stage, setting)).sharing.replace(/^.*: /, '');
 
   it('is at least so many only where there could be more', async () => {
-    expect(await shares(five, {})).toBe('they share at least one.');
-    expect(await shares(five, { write: 'ALL', read: 'ALL' })).toBe('they share every copy.');
-    expect(await shares(five, { write: 5, read: 2 })).toBe('they share two.');
-    expect(await shares(five, { write: 1, read: 'ALL' })).toBe('they share one.');
-    expect(await shares(five, { write: 4, read: 4 })).toBe('they share at least three.');
+    expect(await shares(five, {})).toBe('the quorums overlap in at least one.');
+    expect(await shares(five, { write: 'ALL', read: 'ALL' })).toBe(
+      'the quorums overlap in every replica.',
+    );
+    expect(await shares(five, { write: 5, read: 2 })).toBe('the quorums overlap in two.');
+    expect(await shares(five, { write: 1, read: 'ALL' })).toBe('the quorums overlap in one.');
+    expect(await shares(five, { write: 4, read: 4 })).toBe(
+      'the quorums overlap in at least three.',
+    );
   });
 
   it('tells apart what is sure within a region and what is sure between two', async () => {
     expect(await shares(regions, { write: 'LOCAL_QUORUM', read: 'LOCAL_QUORUM' })).toBe(
-      'within a region they share at least one, from region to region they may miss each other.',
+      'within a region the quorums overlap in at least one; across regions they may not overlap.',
     );
     expect(await shares(regions, { write: 'LOCAL_ONE', read: 'LOCAL_ONE' })).toBe(
-      'they may miss each other.',
+      'the quorums may not overlap.',
     );
     expect(await shares(regions, { write: 'EACH_QUORUM', read: 'LOCAL_QUORUM' })).toMatch(
-      /^they share at least one/,
+      /^the quorums overlap in at least one/,
     );
   });
 });
@@ -65,11 +69,11 @@ describe('who can still write and read', () => {
 
   it('counts the stand-ins of a sloppy quorum', async () => {
     const { cuts, sharing } = await said(threeOfFive, { quorum: 'sloppy' });
-    expect(cuts.join(' ')).toMatch(/\((\d of 3), \d stand-ins?\)/);
+    expect(cuts.join(' ')).toMatch(/\((\d of 3), \d fallbacks?\)/);
     expect(sharing).toBe(
-      'A write waits for 2 copies, a read asks 2: where stand-ins take the write, they may miss each other.',
+      'A write waits for 2 replicas, a read asks 2: in a sloppy quorum a fallback may take the write, so they may not overlap.',
     );
-    expect((await said(threeOfFive, {})).cuts.join(' ')).not.toContain('stand-in');
+    expect((await said(threeOfFive, {})).cuts.join(' ')).not.toContain('fallback');
   });
 
   it('tells the places of a side apart where its regions differ', async () => {
@@ -80,7 +84,7 @@ describe('who can still write and read', () => {
     );
     const each = await said(regions, { read: 'LOCAL_ONE', write: 'EACH_QUORUM' });
     expect(each.sharing).toBe(
-      'A write waits for 4 copies, most of every region, a read asks 1 in its own region: they may miss each other.',
+      'A write waits for 4 replicas, most of every region, a read asks 1 in its own region: the quorums may not overlap.',
     );
     const mixed = await said(
       {
@@ -113,7 +117,7 @@ describe('who can still write and read', () => {
   it('says when a cut parts nobody, and when stories may part', async () => {
     const oneCable = [{ id: 'harbour', fibres: ['harbour'], groups: [] }];
     expect((await said({ ...five, cuts: oneCable }, {})).cuts[0]).toBe(
-      'If harbour is cut off: messages go round, nobody is alone.',
+      'If harbour is cut off: messages are rerouted, so there is no partition.',
     );
     expect(storiesMayPart((await said(five, { read: 1, write: 1 })).agreement)).toBe(true);
     expect(storiesMayPart((await said(five, { read: 3, write: 1 })).agreement)).toBe(false);
@@ -124,10 +128,10 @@ describe('who can still write and read', () => {
       'Agar South Mumbai kat jaye: South (5 mein se 2) na write kar sakta hai, na read; North (5 mein se 3) dono kar sakta hai.',
     );
     expect((await said(five, { read: 1, write: 1 }, 'hi')).cuts[0]).toBe(
-      'अगर साउथ मुंबई कट जाए: साउथ (5 में से 2) और नॉर्थ (5 में से 3) लिख और पढ़ सकते हैं।',
+      'अगर साउथ मुंबई कट जाए: साउथ (5 में से 2) और नॉर्थ (5 में से 3) write और read दोनों कर सकते हैं।',
     );
     expect((await said(five, {}, 'hi')).sharing).toBe(
-      'लिखते समय 3 कॉपी का इंतज़ार, पढ़ते समय 3 से पूछना: कम से कम एक कॉपी कॉमन।',
+      'Write 3 replica का इंतज़ार करता है, read 3 से पूछता है: कम से कम एक replica पर overlap पक्का है।',
     );
   });
 });

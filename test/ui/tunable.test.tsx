@@ -12,9 +12,9 @@ vi.setConfig({ testTimeout: 120_000 });
 /** The panel's file is fetched when it is first opened. */
 const PATIENTLY = { timeout: 30_000 };
 
-const SHARES = /A write waits for 3 copies, a read asks 3: they share at least one\./;
+const SHARES = /A write waits for 3 replicas, a read asks 3: the quorums overlap in at least one\./;
 const numberOf = (name: string): HTMLInputElement =>
-  screen.getByRole('spinbutton', { name: `${name}: How many copies` });
+  screen.getByRole('spinbutton', { name: `${name}: How many replicas` });
 const click = (name: string | RegExp): void => {
   fireEvent.click(screen.getByRole('button', { name }));
 };
@@ -29,7 +29,7 @@ async function openTunable(house: House): Promise<HTMLElement> {
   fireEvent.click(screen.getByRole('radio', { name: /^Tunable/ }));
   house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
   fireEvent.click(await screen.findByRole('button', { name: /Settings$/ }, PATIENTLY));
-  return screen.findByRole('dialog', { name: 'Tunable' }, PATIENTLY);
+  return screen.findByRole('dialog', { name: 'Quorum settings' }, PATIENTLY);
 }
 
 const settingsOf = (house: House) =>
@@ -42,13 +42,13 @@ describe('the panel', () => {
     expect(screen.queryByRole('button', { name: /Settings$/ })).toBeNull();
     const dialog = await openTunable(house);
     expect(dialog).toHaveTextContent(SHARES);
-    const copies = within(within(dialog).getByRole('list', { name: 'The copies' }));
+    const copies = within(within(dialog).getByRole('list', { name: 'The replicas' }));
     expect(copies.getAllByRole('listitem').map(({ textContent }) => textContent)).toEqual([
-      'Nariman PtNariman Point: a write waits for it',
-      'WorliWorli: a write waits for it',
-      'BKCBKC: a write waits for it and a read asks it: shared',
-      'AndheriAndheri: a read asks it',
-      'VashiVashi: a read asks it',
+      'Nariman PtNariman Point: in the write quorum',
+      'WorliWorli: in the write quorum',
+      'BKCBKC: in both quorums: the overlap',
+      'AndheriAndheri: in the read quorum',
+      'VashiVashi: in the read quorum',
     ]);
     expect(dialog).toHaveTextContent(
       'If South Mumbai is cut off: South (2 of 5) can neither write nor read; North (3 of 5) can do both.',
@@ -59,36 +59,38 @@ describe('the panel', () => {
     const house = await openHouse({ free: true });
     house.settle();
     openMenu(house);
-    click(/^Tunable settings/);
-    const dialog = await screen.findByRole('dialog', { name: 'Tunable' }, PATIENTLY);
-    expect(dialog).toHaveTextContent('On now: “Refuse rather than be wrong”.');
-    click('A write waits for: How many copies: One more');
+    click(/^Quorum settings/);
+    const dialog = await screen.findByRole('dialog', { name: 'Quorum settings' }, PATIENTLY);
+    expect(dialog).toHaveTextContent('The mode now is CP.');
+    click('Write quorum (W): How many replicas: One more');
     house.settle();
     expect(house.state()).toMatchObject({ mode: 'tunable' });
-    expect(dialog).not.toHaveTextContent('On now');
-    expect(numberOf('A write waits for')).toHaveValue(4);
+    expect(dialog).not.toHaveTextContent('The mode now is');
+    expect(numberOf('Write quorum (W)')).toHaveValue(4);
   });
 
   it('follows numbers and names, in settings, boxes and sentences', async () => {
     const house = await openHouse({ free: true });
     const dialog = await openTunable(house);
-    expect(chosen('A write waits for')).toEqual(['QUORUM']);
-    fireEvent.change(numberOf('A write waits for'), { target: { value: '1' } });
-    fireEvent.click(within(screen.getByRole('group', { name: 'A read asks' })).getByText('ONE'));
-    expect(chosen('A write waits for')).toEqual([]);
-    expect(chosen('A read asks')).toEqual(['ONE']);
+    expect(chosen('Write quorum (W)')).toEqual(['QUORUM']);
+    fireEvent.change(numberOf('Write quorum (W)'), { target: { value: '1' } });
+    fireEvent.click(
+      within(screen.getByRole('group', { name: 'Read quorum (R)' })).getByText('ONE'),
+    );
+    expect(chosen('Write quorum (W)')).toEqual([]);
+    expect(chosen('Read quorum (R)')).toEqual(['ONE']);
     expect(settingsOf(house)).toEqual({
       'services.main.write': 1,
       'services.main.read': 'ONE',
     });
-    expect(dialog).toHaveTextContent('they may miss each other.');
+    expect(dialog).toHaveTextContent('the quorums may not overlap.');
     expect(dialog).toHaveTextContent(
       'If South Mumbai is cut off: South (2 of 5) and North (3 of 5) can write and read.',
     );
-    expect(dialog).toHaveTextContent('their stories may part');
-    expect(dialog).toHaveTextContent('Set by hand. The rule’s own: QUORUM.');
+    expect(dialog).toHaveTextContent('the replicas can diverge');
+    expect(dialog).toHaveTextContent('Set by you. The mode’s default: QUORUM.');
     // A number that is not one of the copies changes nothing.
-    fireEvent.change(numberOf('A write waits for'), { target: { value: '9' } });
+    fireEvent.change(numberOf('Write quorum (W)'), { target: { value: '9' } });
     expect(settingsOf(house)['services.main.write']).toBe(1);
     // The replay shows nothing of the moments on its way.
     house.until(({ scenario }) => scenario.services['main']?.read === 'ONE');
@@ -99,17 +101,19 @@ describe('the panel', () => {
     const house = await openHouse({ free: true });
     const dialog = await openTunable(house);
     const copies = (): HTMLElement[] =>
-      within(within(dialog).getByRole('list', { name: 'The copies' })).getAllByRole('listitem');
-    fireEvent.change(numberOf('A write waits for'), { target: { value: '4' } });
-    const n = screen.getByRole('spinbutton', { name: 'Copies of each wallet' });
+      within(within(dialog).getByRole('list', { name: 'The replicas' })).getAllByRole('listitem');
+    fireEvent.change(numberOf('Write quorum (W)'), { target: { value: '4' } });
+    const n = screen.getByRole('spinbutton', { name: 'Replicas per key (N)' });
     fireEvent.change(n, { target: { value: '3' } });
     expect(settingsOf(house)).toEqual({
       'services.main.dynamo.n': 3,
       'services.main.write': 3,
     });
     expect(copies()).toHaveLength(3);
-    expect(dialog).toHaveTextContent('A write waits for 3 copies, a read asks 2: they share two.');
-    expect(dialog).toHaveTextContent('Each wallet has its own places. Shown: those of “wallet”.');
+    expect(dialog).toHaveTextContent(
+      'A write waits for 3 replicas, a read asks 2: the quorums overlap in two.',
+    );
+    expect(dialog).toHaveTextContent('Each key has its own replicas. Shown: those of “wallet”.');
     expect(dialog).toHaveTextContent(/\(\d of 3\)/);
     house.until(({ scenario }) => scenario.services['main']?.dynamo?.n === 3);
     // Another rule keeps as many copies, and has numbers of its own.
@@ -117,7 +121,7 @@ describe('the panel', () => {
     house.settle();
     act(() => house.theatre.app.actions.setMode('ap'));
     expect(settingsOf(house)).toEqual({ 'services.main.dynamo.n': 3 });
-    click('Reset to the rule’s own');
+    click('Reset to the mode’s defaults');
     expect(settingsOf(house)).toEqual({});
     expect(copies()).toHaveLength(5);
   });
@@ -125,10 +129,10 @@ describe('the panel', () => {
   it('says which numbers are the originals’ when the run is as shipped', async () => {
     const house = await openHouse({ free: true });
     const dialog = await openTunable(house);
-    expect(dialog).not.toHaveTextContent('As shipped.');
+    expect(dialog).not.toHaveTextContent('The real system’s default.');
     act(() => house.theatre.app.actions.tune([{ path: 'asShipped', value: true }]));
-    expect(dialog).toHaveTextContent('As shipped. Ours: Every 2.0 s.');
-    expect(chosen('A write waits for')).toEqual(['QUORUM']);
+    expect(dialog).toHaveTextContent('The real system’s default. Ours: Every 2.0 s.');
+    expect(chosen('Write quorum (W)')).toEqual(['QUORUM']);
     // What a hand sets stands over both.
     fireEvent.click(within(dialog).getByRole('radio', { name: /^Every 2/ }));
     expect(dialog).not.toHaveTextContent('Ours: Every 2.0 s.');
@@ -140,19 +144,21 @@ describe('the panel', () => {
     act(() => house.theatre.app.actions.openStage('india'));
     house.until(({ scenario }) => scenario.name === 'india');
     await openTunable(house);
-    const n = screen.getByRole('spinbutton', { name: 'Copies in each region' });
+    const n = screen.getByRole('spinbutton', { name: 'Replicas per region' });
     expect(n).toHaveValue(3);
     fireEvent.change(n, { target: { value: '2' } });
     expect(settingsOf(house)).toEqual({ 'services.main.dynamo.perRegion': 2 });
     expect(
-      within(screen.getByRole('list', { name: 'The copies' })).getAllByRole('listitem'),
+      within(screen.getByRole('list', { name: 'The replicas' })).getAllByRole('listitem'),
     ).toHaveLength(6);
   });
 
   it('counts every hurried step', async () => {
     const house = await openHouse({ free: true });
     await openTunable(house);
-    const more = screen.getByRole('button', { name: 'A read asks: How many copies: One more' });
+    const more = screen.getByRole('button', {
+      name: 'Read quorum (R): How many replicas: One more',
+    });
     act(() => {
       more.click();
       more.click();
@@ -164,19 +170,19 @@ describe('the panel', () => {
   it('sets stand-ins, repair, notes and patience, and gives all of it back', async () => {
     const house = await openHouse({ free: true });
     await openTunable(house);
-    expect(screen.getByRole('button', { name: 'Reset to the rule’s own' })).toBeDisabled();
-    fireEvent.click(screen.getByText('Stand-ins, repair and patience'));
-    fireEvent.click(screen.getByRole('radio', { name: /Stand-ins count too/ }));
-    expect(screen.getByText(/nobody can stand in/)).toBeVisible();
-    fireEvent.click(screen.getByRole('radio', { name: /Answer, then correct it/ }));
+    expect(screen.getByRole('button', { name: 'Reset to the mode’s defaults' })).toBeDisabled();
+    fireEvent.click(screen.getByText('Sloppy quorum, repair and timeouts'));
+    fireEvent.click(screen.getByRole('radio', { name: /^Sloppy quorum/ }));
+    expect(screen.getByText(/there is no fallback/)).toBeVisible();
+    fireEvent.click(screen.getByRole('radio', { name: /Async: answer, then repair/ }));
     fireEvent.click(screen.getByRole('radio', { name: 'Never' }));
-    fireEvent.click(screen.getByRole('checkbox', { name: /Keep notes for absent copies/ }));
-    fireEvent.click(screen.getByRole('radio', { name: 'The phone’s' }));
-    expect(screen.getByText(/A slow clock loses even to what is there already/)).toBeVisible();
-    fireEvent.change(screen.getByRole('combobox', { name: /A phone waits for its answer/ }), {
+    fireEvent.click(screen.getByRole('checkbox', { name: /Hinted handoff/ }));
+    fireEvent.click(screen.getByRole('radio', { name: 'The client’s' }));
+    expect(screen.getByText(/a write from a slow clock can lose to an older value/)).toBeVisible();
+    fireEvent.change(screen.getByRole('combobox', { name: /^Timeout/ }), {
       target: { value: '250000' },
     });
-    click('After a refusal it tries again: One more');
+    click('Retries: One more');
     const set = {
       'services.main.quorum': 'sloppy',
       'services.main.readRepair': 'async',
@@ -191,7 +197,7 @@ describe('the panel', () => {
     expect(settingsOf(house)).toEqual(set);
     house.until(({ scenario }) => scenario.clients[0]?.retries === 1);
     expect(house.state().scenario.clients[0]).toMatchObject({ deadline: 250_000, retries: 1 });
-    click('Reset to the rule’s own');
+    click('Reset to the mode’s defaults');
     expect(settingsOf(house)).toEqual({});
     expect(house.state().run.mode).toBe('tunable');
   });
@@ -206,8 +212,8 @@ describe('the run', () => {
     house.theatre.app.actions.pay('asha', 400);
     house.until(({ slice }) => slice.operations.some(({ outcome }) => outcome === 'failed'));
     const { interventions } = house.state().run;
-    fireEvent.change(numberOf('A write waits for'), { target: { value: '2' } });
-    fireEvent.change(numberOf('A read asks'), { target: { value: '2' } });
+    fireEvent.change(numberOf('Write quorum (W)'), { target: { value: '2' } });
+    fireEvent.change(numberOf('Read quorum (R)'), { target: { value: '2' } });
     house.until(({ slice, rewinding }) => !rewinding && slice.operations[0]?.outcome === 'ok');
     expect(house.state().run.interventions).toEqual(interventions);
     house.theatre.app.save();
@@ -218,7 +224,7 @@ describe('the run', () => {
   it('lays its numbers aside under another rule, and has them back', async () => {
     const house = await openHouse({ free: true });
     await openTunable(house);
-    fireEvent.change(numberOf('A write waits for'), { target: { value: '4' } });
+    fireEvent.change(numberOf('Write quorum (W)'), { target: { value: '4' } });
     house.until(({ rewinding }) => !rewinding);
     house.settle();
     act(() => house.theatre.app.actions.setMode('ap'));
@@ -250,23 +256,23 @@ describe('the run', () => {
       'only-checks',
     ]);
     openMenu(house);
-    click(/^Tunable settings/);
-    const dialog = await screen.findByRole('dialog', { name: 'Tunable' }, PATIENTLY);
-    expect(dialog).toHaveTextContent('This service’s own. The rule would say: QUORUM.');
+    click(/^Quorum settings/);
+    const dialog = await screen.findByRole('dialog', { name: 'Quorum settings' }, PATIENTLY);
+    expect(dialog).toHaveTextContent('Set by this service. The mode’s default: QUORUM.');
   });
 
   it('links to a run that breaks it', async () => {
     const house = await openHouse({ free: true });
     const dialog = await openTunable(house);
-    expect(dialog).toHaveTextContent('Sharing a copy does not make one story yet:');
-    const link = within(dialog).getByRole('link', { name: 'see a run that breaks it.' });
+    expect(dialog).toHaveTextContent('Overlap alone does not give linearizability:');
+    const link = within(dialog).getByRole('link', { name: 'see a run that violates it.' });
     expect(link).toHaveAttribute('href', `#${HALF_DONE_WRITE}`);
     fireEvent.click(link);
     house.until(({ playing, scenario }) => scenario.name === 'half-done-write' && playing);
     // It plays from before the payment, and says what to look at.
     expect(house.state().panel).toBeNull();
     expect(house.state().slice.operations).toEqual([]);
-    expect(screen.getByText(/^No cable is cut, and reads answer before they repair/)).toBeVisible();
+    expect(screen.getByText(/^No partition, and read repair is asynchronous/)).toBeVisible();
     house.until(({ slice }) => slice.violations.length > 0);
     expect(house.state().slice.violations.map(({ kind }) => kind)).toEqual(['backwards']);
     expect(screen.getByRole('region', { name: 'Live metrics' })).toHaveTextContent(

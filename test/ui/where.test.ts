@@ -39,7 +39,7 @@ test('a phone whose home has no copy is home again, not at the copy it asks', ()
   expect(handText(tongue, 'done', move('delhi-2'))).toMatch(/^Lata is at Delhi 2 now/);
   const asha = tongueOf(en, hands, mumbai);
   const back = { kind: 'move', client: 'asha', host: 'nariman-point' } as const;
-  expect(handText(asha, 'done', back)).toMatch(/at Nariman Point now and asks the copy there/);
+  expect(handText(asha, 'done', back)).toMatch(/at Nariman Point now and uses the replica there/);
 });
 
 test('whoever bears the name of one of the opening’s people lives where the scenario says', () => {

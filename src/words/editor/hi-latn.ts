@@ -94,7 +94,7 @@ export const hiLatn: EditorMessages = {
       'Machine (node) ek jagah par hoti hai, aur har us service ka ek replica chalati hai jo usko chunti hai.',
     services: 'Iska mode kya hai, replicas kin machines par hain, aur quorum kitne ka hai.',
     clients: 'Yeh clients hain. Har phone ek jagah par hai aur ek machine ko requests bhejta hai.',
-    timeline: 'Yeh faults aur requests apne aap hote hain; time run ki shuruaat se gina jaata hai.',
+    timeline: 'Yeh faults aur requests khud hote hain; time run ki shuruaat se gina jaata hai.',
     cuts: 'Cables ke groups jinko kaatne se network partition hota hai; keys 1 2 3 inko kaatti hain. Hatayi hui cable inmein se bhi hat jaati hai.',
   },
   empty: 'Abhi koi nahi.',

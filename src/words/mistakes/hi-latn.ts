@@ -223,7 +223,7 @@ export const hiLatn: MistakeMessages = {
     },
     'adds-when-merging': {
       name: 'Counter ka merge idempotent nahi',
-      text: 'CRDT counter merge mein maximum lene ke bajaye counts jod deta hai; jo dono replicas ke paas tha woh do baar gina jaata hai, aur likes apne aap badhte hain.',
+      text: 'CRDT counter merge mein maximum lene ke bajaye counts jod deta hai; jo dono replicas ke paas tha woh do baar gina jaata hai, aur likes bina kisi ke dabaye badhte hain.',
     },
     'tags-by-clock': {
       name: 'OR-Set ke tags unique nahi',

@@ -209,7 +209,7 @@ export const hi: MistakeMessages = {
     },
     'adds-when-merging': {
       name: 'Counter का merge idempotent नहीं',
-      text: 'CRDT counter merge में maximum लेने के बजाय गिनतियाँ जोड़ देता है; जो दोनों replica के पास था वह दो बार गिना जाता है, और लाइक अपने आप बढ़ते हैं।',
+      text: 'CRDT counter merge में maximum लेने के बजाय गिनतियाँ जोड़ देता है; जो दोनों replica के पास था वह दो बार गिना जाता है, और लाइक बिना किसी के दबाए बढ़ते हैं।',
     },
     'tags-by-clock': {
       name: 'OR-Set के टैग unique नहीं',

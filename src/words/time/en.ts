@@ -46,7 +46,7 @@ const written = (it: KeptEn) => ({
     after: 'Nothing of that kind in the next minute, unless you act.',
   },
   bands: {
-    cut: 'cut',
+    cut: 'cable cut',
     down: 'replica down',
     paused: 'replica paused',
     blocked: 'one way blocked',

@@ -41,7 +41,7 @@ const written = (it: KeptHi): TimeMessages => ({
     after: 'Agar aap kuch nahi karenge, toh agle ek minute mein aisa kuch nahi hoga.',
   },
   bands: {
-    cut: 'cut',
+    cut: 'cable kati',
     down: 'replica band',
     paused: 'replica pause',
     blocked: 'ek taraf band',

@@ -39,7 +39,7 @@ const written = (it: KeptHi): TimeMessages => ({
     after: 'अगर आप कुछ नहीं करेंगे, तो अगले एक मिनट में ऐसा कुछ नहीं होगा।',
   },
   bands: {
-    cut: 'कट',
+    cut: 'केबल कटी',
     down: 'replica बंद',
     paused: 'replica पॉज़',
     blocked: 'एक तरफ़ बंद',

@@ -11,7 +11,7 @@ export const hi: TunableMessages = {
   notOn: (p) =>
     `अभी mode ${p.rule} है। अगर यहाँ कोई नंबर बदलेंगे, तो वही रिक्वेस्ट और कट Tunable mode में फिर चलेंगे।`,
   locked: 'इस सिस्टम का mode तय है: यह हमेशा majority quorum से चलता है, इसलिए R और W नहीं बदल सकते।',
-  boxes: 'Replica',
+  boxes: 'सारे replica',
   box: {
     both: 'दोनों quorum में: overlap',
     write: 'write quorum में',

@@ -370,8 +370,8 @@ export const DEEDS: readonly Deed[] = [
     nothing: hands.nothing.loss({ cable: HARBOUR }),
   }),
   setting('delay', 'cable', ['Harbour', hands.cable.extra, /^\+100/], {
-    done: hands.done.extra({ cable: fibreOf('harbour'), by: 100 * MILLI }),
-    undone: hands.undone.extra({ cable: fibreOf('harbour') }),
+    done: hands.done.extra({ cable: HARBOUR, by: 100 * MILLI }),
+    undone: hands.undone.extra({ cable: HARBOUR }),
     nothing: hands.nothing.extra({ cable: HARBOUR }),
   }),
   ofCable('cut', 'western-line', 'Western line'),
