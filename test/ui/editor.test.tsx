@@ -142,7 +142,7 @@ it('a cable varies by any law, and what the law comes to is said', async () => {
   change(kind, 'uniform');
   change(within(panel).getByLabelText(en.fields.min), '19.5');
   change(within(panel).getByLabelText(en.fields.max), '20.5');
-  expect(panel).toHaveTextContent(/at most 20\sms, one in a hundred more than 20\.\d+\sms/);
+  expect(panel).toHaveTextContent(/p50 20\sms, p99 20\.\d+\sms/);
   change(kind, 'mixture');
   const [first] = within(panel).getAllByLabelText(en.fields.weight);
   change(first!, '3');

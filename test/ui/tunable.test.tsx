@@ -103,7 +103,7 @@ describe('the panel', () => {
     const copies = (): HTMLElement[] =>
       within(within(dialog).getByRole('list', { name: 'The replicas' })).getAllByRole('listitem');
     fireEvent.change(numberOf('Write quorum (W)'), { target: { value: '4' } });
-    const n = screen.getByRole('spinbutton', { name: 'Replicas per key (N)' });
+    const n = screen.getByRole('spinbutton', { name: 'Replicas (N)' });
     fireEvent.change(n, { target: { value: '3' } });
     expect(settingsOf(house)).toEqual({
       'services.main.dynamo.n': 3,
@@ -113,7 +113,7 @@ describe('the panel', () => {
     expect(dialog).toHaveTextContent(
       'A write waits for 3 replicas, a read asks 2: the quorums overlap in two.',
     );
-    expect(dialog).toHaveTextContent('Each key has its own replicas. Shown: those of “wallet”.');
+    expect(dialog).toHaveTextContent('Each key has its own N replicas. Shown: those of “wallet”.');
     expect(dialog).toHaveTextContent(/\(\d of 3\)/);
     house.until(({ scenario }) => scenario.services['main']?.dynamo?.n === 3);
     // Another rule keeps as many copies, and has numbers of its own.

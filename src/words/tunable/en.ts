@@ -20,8 +20,8 @@ export const en = {
     neither: 'in neither quorum',
   },
   legend: { write: 'write quorum', read: 'read quorum', both: 'overlap' },
-  kept: { anywhere: 'Replicas per key (N)', 'every-region': 'Replicas per region' },
-  keptWhere: (p: { key: string }) => `Each key has its own replicas. Shown: those of “${p.key}”.`,
+  kept: { anywhere: 'Replicas (N)', 'every-region': 'Replicas per region' },
+  keptWhere: (p: { key: string }) => `Each key has its own N replicas. Shown: those of “${p.key}”.`,
   fewest:
     'Set R and W as a number or as a consistency level, such as QUORUM. The network decides which replicas answer first; the picture shows the smallest overlap.',
   replays:
@@ -79,7 +79,7 @@ export const en = {
   quorumTerm: 'Quorum type',
   strict: 'only the key’s own replicas',
   strictTerm: 'Strict quorum',
-  sloppy: 'fallback machines count too',
+  sloppy: 'fallbacks count too',
   sloppyTerm: 'Sloppy quorum',
   sloppyIdle:
     'Every machine here is a replica already, so there is no fallback: sloppy and strict behave alike.',

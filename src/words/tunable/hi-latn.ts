@@ -22,8 +22,8 @@ export const hiLatn: TunableMessages = {
     neither: 'kisi quorum mein nahi',
   },
   legend: { write: 'write quorum', read: 'read quorum', both: 'overlap' },
-  kept: { anywhere: 'Har key ke replicas (N)', 'every-region': 'Har region mein replicas' },
-  keptWhere: (p) => `Har key ke apne replicas hote hain. Yahan “${p.key}” ke dikhaye hain.`,
+  kept: { anywhere: 'Replicas (N)', 'every-region': 'Har region mein replicas' },
+  keptWhere: (p) => `Har key ke apne N replicas hote hain. Yahan “${p.key}” ke dikhaye hain.`,
   fewest:
     'R aur W ke liye number chuniye, ya QUORUM jaisa consistency level. Kaun se replicas pehle jawab denge, yeh network tay karta hai; upar sabse chhota overlap dikhaya hai.',
   replays:
