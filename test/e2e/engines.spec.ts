@@ -53,10 +53,12 @@ for (const name of PROVE ? Object.keys(BROWSERS) : ['Chromium']) {
       const run = runOf('ap');
       const browser = await BROWSERS[name]!(`${baseURL}#${fragmentOf(run, 6_000_000)}`);
       try {
-        const hash = replayed(run, 6_000_000).traceHash().slice(0, 4);
-        // The bar of the first still gives way to the page's own, also while it is read.
+        const hash = replayed(run, 6_000_000).traceHash();
+        // The first frame's buttons give way to the page's own, and each panel is fetched.
         await expect(async () => {
-          expect(await browser.textOf('.bar')).toContain(`hash ${hash}`);
+          if ((await browser.textOf('dialog')) === '') await browser.press('More');
+          await browser.press('About this run');
+          expect(await browser.textOf('dialog .code')).toBe(hash);
         }).toPass({ timeout: 60_000 });
       } finally {
         await browser.close();

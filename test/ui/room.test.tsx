@@ -53,13 +53,13 @@ describe('a clicker alone', () => {
     await screen.findByText(/^Next: Asha pays/, {}, SOON);
     const said = walk(house);
     const wanted = [
-      /^Next: the same taps, under “Always answer”/,
+      /^Next: the same taps, under “AP”/,
       // Measured in this run, under one rule and the other.
       /^No cut today\. Being right still takes \d+\sms a payment; answering at once \d+\.$/,
       /^Next cut: South Mumbai/,
       /^Next: Asha pays/,
       /^Next: Ravi pays/,
-      /^Next: the same taps, under “Refuse rather than be wrong”/,
+      /^Next: the same taps, under “CP”/,
       /^Next: everything is repaired/,
       /^Next: the whole story/,
       /^One family wallet/,

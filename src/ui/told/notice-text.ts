@@ -79,7 +79,7 @@ function undoneText(words: Messages, { parameters }: Notice): string {
     case 'together':
       return undone[parameters['kind']];
     case 'rule':
-      return undone.rule({ rule: words.rules[text('rule') as Mode].name });
+      return undone.rule({ rule: words.rules[text('rule') as Mode].term });
     case 'numbers':
     case 'traffic':
     case 'mistake':

@@ -6,19 +6,19 @@ export const raft = {
       name: 'Refuse rather than be wrong',
       term: 'CP',
       system: 'Raft',
-      choice: 'Refuse rather than be wrong (CP: Raft)',
+      choice: 'CP (Raft)',
     },
     'hi-Latn': {
       name: 'Sahi jawab, warna mana',
       term: 'CP',
       system: 'Raft',
-      choice: 'Sahi jawab, warna mana (CP: Raft)',
+      choice: 'CP (Raft)',
     },
     hi: {
       name: 'सही जवाब, वरना मना',
       term: 'CP',
       system: 'Raft',
-      choice: 'सही जवाब, वरना मना (CP: Raft)',
+      choice: 'CP (Raft)',
     },
   },
 } satisfies Rules;

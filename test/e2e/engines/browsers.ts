@@ -11,6 +11,8 @@ export interface Opened {
   readonly hashOf: (run: Run) => Promise<string>;
   /** What stands there now; '' while there is no such element. */
   readonly textOf: (selector: string) => Promise<string>;
+  /** Presses the first button whose text begins so, if there is one. */
+  readonly press: (text: string) => Promise<unknown>;
   readonly close: () => Promise<void>;
 }
 
@@ -18,6 +20,12 @@ declare global {
   interface Window {
     hashOf: (run: Run) => Promise<string>;
   }
+}
+
+/** Runs in the page. */
+function press(text: string): void {
+  const buttons = [...document.querySelectorAll('button')];
+  buttons.find((button) => button.textContent.trim().startsWith(text))?.click();
 }
 
 function found<T>(name: string, packages: string, here: T | null): T {
@@ -40,6 +48,7 @@ async function byPuppeteer(
       return page.evaluate((one) => window.hashOf(one), run);
     },
     textOf: (selector) => page.$$eval(selector, ([found]) => found?.textContent ?? ''),
+    press: (text) => page.evaluate(press, text),
     close: () => opened.close(),
   };
 }
@@ -93,6 +102,11 @@ async function openWebKit(address: string): Promise<Opened> {
         const name = found && Object.values(found)[0];
         return name ? String(await ask('GET', `${id}/element/${name}/property/textContent`)) : '';
       },
+      press: (text) =>
+        ask('POST', `${id}/execute/sync`, {
+          script: `(${String(press)})(arguments[0])`,
+          args: [text],
+        }),
       close: async () => {
         await ask('DELETE', id);
         end();

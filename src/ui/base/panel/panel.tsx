@@ -103,7 +103,7 @@ function Whose() {
     beside && (
       <small>
         {says && `${says.system({ n, of })}: `}
-        {own ? <own.lanes.Name /> : rules[mode].name}
+        {own ? <own.lanes.Name /> : rules[mode].term}
       </small>
     )
   );

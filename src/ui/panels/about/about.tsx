@@ -42,7 +42,7 @@ export function AboutPanel() {
         <dt>{says.about.seed}</dt>
         <dd>{run.seed}</dd>
         <dt>{says.about.rule}</dt>
-        <dd>{words.rules[mode].name}</dd>
+        <dd>{words.rules[mode].choice}</dd>
         <dt>{says.about.replicas}</dt>
         <dd>
           {list(

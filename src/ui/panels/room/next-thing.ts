@@ -96,7 +96,7 @@ export function thingText(
     case 'look':
       return next.look({ who: personName(words, thing.client) });
     case 'rule':
-      return next.rule({ rule: words.rules[thing.mode].name });
+      return next.rule({ rule: words.rules[thing.mode].term });
     case 'cut':
       return next.cut({ cut: cutName(words, thing.cut.id) });
     case 'try': {
