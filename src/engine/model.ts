@@ -150,7 +150,7 @@ export type Why =
   | 'returned' //         declined: somebody else did not do their part; what was done for it is undone.
   | 'unsupported'
   | 'switched' //         The service was given another mode before it had answered.
-  | 'breaker-open' //     A service that it needs has not answered lately, and is left alone for a while.
+  | 'breaker-open' //     A service that it needs has timed out lately, so new requests are refused.
   | 'replica-down'; //    The client's replica was crashed or did not accept the connection.
 
 /** A replica's answer to a request. */

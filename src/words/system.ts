@@ -24,13 +24,13 @@ interface TrySays<Numbers> {
 export interface GallerySays<Numbers> {
   /** What it is about, in one sentence. */
   readonly about: string;
-  /** Why it begins with the rule that it has. */
+  /** Why it begins in the mode that it has. */
   readonly why: string;
   /** What there is to try, and what is then to be seen, by the id of the try. */
   readonly tries: Readonly<Record<string, TrySays<Numbers>>>;
   /** What the run on screen came to. */
   readonly end: (n: Numbers) => string;
-  /** What a podcast says, beside what this run measured. */
+  /** A claim that is often made (`episode`), beside what this run measured. */
   readonly beside: readonly {
     readonly episode: string;
     readonly run: (n: Numbers) => string;

@@ -2,7 +2,7 @@
 
 export const en = {
   title: 'Systems',
-  lead: 'A database keeps more than money, and not everything needs the same rule.',
+  lead: 'A database keeps more than money, and not everything needs the same mode.',
   /** Of the system on screen. */
   here: 'on screen now',
   tries: 'Try it',
@@ -13,8 +13,8 @@ export const en = {
   shown: (p: { title: string; see: string }) =>
     `${p.title}${p.title.endsWith('?') ? '' : '.'} ${p.see}`,
   soFar: 'This run so far',
-  episode: 'A podcast on CAP says',
-  measured: 'This run so far',
+  episode: 'Often said',
+  measured: 'Measured here',
   scripted: 'The wallet, with a scripted partition',
   all: 'All systems',
 };

@@ -82,7 +82,7 @@ function other(
     many,
     record,
     ...verbs(sum, { pay: TAKE, add: ADD, write: SET, ...of }),
-    nouns: { pay: one, add: one, write: one, check: 'look' },
+    nouns: { pay: one, add: one, write: one, check: 'read' },
     a: `${/^[aeiou]/.test(one) ? 'an' : 'a'} ${one}`,
     named: (_, n) => (one === 'like' && n === 1 ? one : `${one} of ${sum(n)}`),
     lost: (n) => (n === 1 ? `a confirmed ${one}` : `${count(n)} confirmed ${many}`),
@@ -92,7 +92,7 @@ function other(
     crowd: tryIt.toLowerCase(),
     usual: of.write ? 'write' : of.pay ? 'pay' : 'add',
     tryIt,
-    checks: 'looks',
+    checks: 'reads',
     left: (n) => `now ${sum(n)}`,
     whose: ({ who }) => `${who}’s ${one}`,
     began: (n) => `It began with ${sum(n)}.`,
@@ -112,7 +112,7 @@ export const kept: Readonly<Record<KeptName, KeptEn>> = {
   seats: other(of('seat', 'seats'), ['booking', 'bookings', 'stock', 'Book'], {
     pay: ['book', 'books', 'booked'],
   }),
-  count: other(count, ['change', 'changes', 'counter', 'Count']),
-  list: other(of('thing', 'things'), ['change', 'changes', 'list', 'Add']),
-  text: other(of('letter', 'letters'), ['change', 'changes', 'text', 'Write']),
+  count: other(count, ['write', 'writes', 'counter', 'Count']),
+  list: other(of('item', 'items'), ['write', 'writes', 'list', 'Add']),
+  text: other(of('letter', 'letters'), ['write', 'writes', 'text', 'Write']),
 };

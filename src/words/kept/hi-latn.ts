@@ -10,7 +10,7 @@ export const money: KeptHi = {
   many: 'payments',
   record: 'wallet',
   deed: (f, n) => `${rupees(n)} ${{ pay: 'pay', add: 'deposit', write: 'write' }[f]} kiye`,
-  tried: (_, n) => `${rupees(n)} pay ki koshish`,
+  tried: (_, n) => `${rupees(n)} pay karne ki koshish`,
   nouns: { pay: 'payment', add: 'deposit', write: 'write', check: 'check' },
   before: rupees,
   whose: ({ who, amount }) => `${who} ke ${rupees(amount)} ke payment`,
@@ -24,11 +24,8 @@ export const money: KeptHi = {
   act: 'pay',
 };
 
-function other(
-  sum: Kept['sum'],
-  [one, record, state]: readonly [string, string, string],
-  many = `${one}s`,
-): KeptHi {
+function other(sum: Kept['sum'], [one, record, state]: readonly [string, string, string]): KeptHi {
+  const many = `${one}s`;
   const deed = (_: unknown, n: number) => (one === 'like' && n === 1 ? one : `${sum(n)} ka ${one}`);
   return {
     sum,
@@ -36,8 +33,8 @@ function other(
     many,
     record,
     deed,
-    tried: (f, n) => `${deed(f, n)}, koshish`,
-    nouns: { pay: one, add: one, write: one, check: 'sawaal' },
+    tried: (f, n) => `${deed(f, n)} karne ki koshish`,
+    nouns: { pay: one, add: one, write: one, check: 'read' },
     before: sum,
     whose: ({ who }) => `${who} ke ${one}`,
     left: (n) => `ab ${sum(n)}`,
@@ -59,9 +56,9 @@ export const kept: Readonly<Record<KeptName, KeptHi>> = {
   minutes: announced(of('minute')),
   platform: announced((n) => (n === 0 ? 'platform tay nahi' : `platform ${count(n)}`)),
   board: announced(count),
-  likes: other(of('like'), ['like', 'counter', 'number']),
-  seats: other(of('seat'), ['ticket', 'stock', 'number']),
-  count: other(count, ['badlaav', 'counter', 'number'], 'badlaav'),
-  list: other((n) => plural(n, 'cheez', 'cheezein'), ['badlaav', 'list', 'haal'], 'badlaav'),
-  text: other((n) => plural(n, 'letter'), ['badlaav', 'page', 'haal'], 'badlaav'),
+  likes: other(of('like'), ['like', 'counter', 'count']),
+  seats: other(of('seat'), ['ticket', 'stock', 'stock']),
+  count: other(count, ['write', 'counter', 'count']),
+  list: other((n) => plural(n, 'cheez', 'cheezein'), ['write', 'list', 'haal']),
+  text: other((n) => plural(n, 'letter'), ['write', 'page', 'haal']),
 };

@@ -6,7 +6,7 @@ interface Sights {
   /** On panels that count and tell: what of it they are about, and what in them is about everything. */
   readonly about: (name: string) => string;
   readonly all: string;
-  /** Beside the rule, where each service has its own: what this one keeps. */
+  /** Beside the mode, where each service has its own: what this one keeps. */
   readonly rule: (things: string) => string;
   readonly things: Readonly<Record<string, string>>;
   readonly names: Readonly<Record<string, string>>;
@@ -14,10 +14,10 @@ interface Sights {
 
 export const SIGHTS: Readonly<Record<WordsLanguage, Sights>> = {
   en: {
-    label: 'What signs and phones show',
+    label: 'What replicas and phones show',
     about: (name) => `Only about: ${name}`,
     all: 'All services together.',
-    rule: (things) => `Rule for ${things}`,
+    rule: (things) => `Mode for ${things}`,
     things: { likes: 'likes', seats: 'seats', list: 'list', page: 'page' },
     names: {
       expected: 'Next train',
@@ -32,10 +32,10 @@ export const SIGHTS: Readonly<Record<WordsLanguage, Sights>> = {
     },
   },
   'hi-Latn': {
-    label: 'Signs aur phones par kya dikhe',
+    label: 'Replicas aur phones par kya dikhe',
     about: (name) => `Sirf iske baare mein: ${name}`,
     all: 'Sab services milakar.',
-    rule: (things) => `Rule: ${things}`,
+    rule: (things) => `Mode: ${things}`,
     things: { likes: 'likes', seats: 'seats', list: 'list', page: 'page' },
     names: {
       expected: 'Agli train',
@@ -50,10 +50,10 @@ export const SIGHTS: Readonly<Record<WordsLanguage, Sights>> = {
     },
   },
   hi: {
-    label: 'बोर्ड और फ़ोन पर क्या दिखे',
+    label: 'Replica और फ़ोन पर क्या दिखे',
     about: (name) => `सिर्फ़ इसके बारे में: ${name}`,
     all: 'सब सर्विस मिलाकर।',
-    rule: (things) => `नियम: ${things}`,
+    rule: (things) => `Mode: ${things}`,
     things: { likes: 'लाइक', seats: 'सीटें', list: 'लिस्ट', page: 'पेज' },
     names: {
       expected: 'अगली ट्रेन',

@@ -1,8 +1,8 @@
-/** English: what being right costs on a day without a cut. */
+/** English: the latency that CP costs without a partition. */
 import { duration } from '../format.ts';
 import type { Kept } from '../kept/record.ts';
 
-/** What a payment takes, in micros, under the rule that asks the others first and under the one that does not. */
+/** What a payment takes, in micros, in the mode that asks the others first and in the one that does not. */
 export interface DailyPrice {
   readonly right: number;
   readonly quick: number;
@@ -20,6 +20,6 @@ export const dailyPriceOf =
   ({ one }: Pick<Kept, 'one'>) =>
   ({ right, quick, wasCut }: DailyPrice): string => {
     const slow = duration(right);
-    const today = wasCut ? 'Nobody is cut off now.' : 'No cut today.';
-    return `${today} Being right still takes ${slow} a ${one}; answering at once ${after(slow, quick)}.`;
+    const today = wasCut ? 'The partition is over.' : 'No partition.';
+    return `${today} CP still costs latency: ${slow} per ${one}, against ${after(slow, quick)} for AP.`;
   };

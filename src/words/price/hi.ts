@@ -1,4 +1,4 @@
-/** हिन्दी: what being right costs on a day without a cut. */
+/** हिन्दी: the latency that CP costs without a partition. */
 import { duration } from '../format.ts';
 import type { Kept } from '../kept/record.ts';
 import type { DailyPrice } from './en.ts';
@@ -6,6 +6,6 @@ import type { DailyPrice } from './en.ts';
 export const dailyPriceOf =
   ({ one }: Pick<Kept, 'one'>) =>
   ({ right, quick, wasCut }: DailyPrice): string => {
-    const today = wasCut ? 'अब सब जुड़े हैं।' : 'आज कोई कट नहीं।';
-    return `${today} फिर भी सही जवाब में हर ${one} को ${duration(right)} लगते हैं; तुरंत जवाब में ${duration(quick)}।`;
+    const today = wasCut ? 'अब partition नहीं।' : 'कोई partition नहीं।';
+    return `${today} फिर भी हर ${one} की latency CP में ${duration(right)} है, AP में ${duration(quick)}।`;
   };

@@ -5,7 +5,7 @@ interface Numbers {
   /** Confirmed, and those of them that are gone. */
   readonly likes: number;
   readonly lost: number;
-  /** Likes on the sign that has the fewest, and on the one that has the most. */
+  /** Likes on the replica that has the fewest, and on the one that has the most. */
   readonly lowest: number;
   readonly highest: number;
   readonly seats: number;
@@ -26,94 +26,94 @@ const seatsEn = (n: Seats): string => {
   if (n.sold === 0) return '';
   return n.short === 0
     ? `Of ${count(n.seats)} seats ${count(n.sold)} are sold.`
-    : `${count(n.seats)} seats, promised to ${count(n.sold)} people: ${count(n.short)} have none.`;
+    : `Oversold: ${count(n.seats)} seats, promised to ${count(n.sold)} people; ${count(n.short)} have none.`;
 };
 const seatsHiLatn = (n: Seats): string => {
   if (n.sold === 0) return '';
   return n.short === 0
-    ? `${count(n.seats)} seats mein se biki: ${count(n.sold)}.`
-    : `${count(n.seats)} seats, ${count(n.sold)} logon se vaada. Bina seat ke: ${count(n.short)}.`;
+    ? `${count(n.seats)} seats mein se ${count(n.sold)} biki.`
+    : `${count(n.seats)} seats ${count(n.sold)} logon ko bik gayi: ${count(n.short)} ko seat nahi milegi.`;
 };
 const seatsHi = (n: Seats): string => {
   if (n.sold === 0) return '';
   return n.short === 0
-    ? `${count(n.seats)} सीटों में से बिकीं: ${count(n.sold)}।`
-    : `${count(n.seats)} सीटें, ${count(n.sold)} लोगों से वादा। बिना सीट के: ${count(n.short)}।`;
+    ? `${count(n.seats)} सीटों में से ${count(n.sold)} बिकीं।`
+    : `${count(n.seats)} सीटें ${count(n.sold)} लोगों को बिक गईं: ${count(n.short)} को सीट नहीं मिलेगी।`;
 };
 
 type Likes = Pick<Numbers, 'likes' | 'lost' | 'lowest' | 'highest'>;
 
-/** Until all signs have heard of each other they say several numbers. */
+/** Until the replicas converge they hold different counts. */
 const likesEn = (n: Likes): string => {
   if (n.lowest < n.highest)
-    return `${count(n.likes)} likes confirmed. The signs say from ${count(n.lowest)} to ${count(n.highest)}.`;
+    return `${count(n.likes)} likes confirmed. The replicas have diverged: they say from ${count(n.lowest)} to ${count(n.highest)}.`;
   return n.lost === 0
-    ? `All three signs say ${count(n.highest)}, and every like is in it.`
-    : `All three signs say ${count(n.highest)}, but ${count(n.likes)} likes were confirmed: ${count(n.lost)} are gone.`;
+    ? `All three replicas converged on ${count(n.highest)}, and no like is lost.`
+    : `All three replicas converged on ${count(n.highest)}, but ${count(n.likes)} likes were confirmed: ${count(n.lost)} are lost writes.`;
 };
 const likesHiLatn = (n: Likes): string => {
   if (n.lowest < n.highest)
-    return `Confirm hue likes: ${count(n.likes)}. Boards par: ${count(n.lowest)} se ${count(n.highest)}.`;
+    return `Confirm hue likes: ${count(n.likes)}. Replicas ki ginti alag-alag hai: ${count(n.lowest)} se ${count(n.highest)} tak.`;
   return n.lost === 0
-    ? `Teenon boards par ek hi number: ${count(n.highest)}. Usmein har like hai.`
-    : `Teenon boards par ek hi number: ${count(n.highest)}. Par confirm ${count(n.likes)} likes hue the, ${count(n.lost)} gayab.`;
+    ? `Teenon replicas ${count(n.highest)} par converge hue. Koi like nahi khoya.`
+    : `Teenon replicas ${count(n.highest)} par converge hue, jabki ${count(n.likes)} likes confirm hue. Lost writes: ${count(n.lost)}.`;
 };
 const likesHi = (n: Likes): string => {
   if (n.lowest < n.highest)
-    return `कन्फ़र्म हुए लाइक: ${count(n.likes)}। बोर्डों पर: ${count(n.lowest)} से ${count(n.highest)}।`;
+    return `कन्फ़र्म हुए लाइक: ${count(n.likes)}। हर replica की गिनती अलग है: ${count(n.lowest)} से ${count(n.highest)} तक।`;
   return n.lost === 0
-    ? `तीनों बोर्ड पर एक ही नंबर: ${count(n.highest)}। उसमें हर लाइक है।`
-    : `तीनों बोर्ड पर एक ही नंबर: ${count(n.highest)}। पर कन्फ़र्म ${count(n.likes)} लाइक हुए थे, ${count(n.lost)} ग़ायब।`;
+    ? `तीनों replica ${count(n.highest)} पर converge हुए। कोई लाइक नहीं खोया।`
+    : `तीनों replica ${count(n.highest)} पर converge हुए, जबकि ${count(n.likes)} लाइक कन्फ़र्म हुए थे। Lost writes: ${count(n.lost)}।`;
 };
 
 export const says: SystemWords<Numbers> = {
   en: {
     name: 'Likes and lists',
     means:
-      'Three cities like, shop and write together. Cut them apart: nobody has to wait, and nobody has to choose afterwards.',
+      'Three cities share CRDTs, data that merges: a counter of likes, a shopping list and a page. In a network partition every replica accepts writes, and after the repair all converge. That does not stop a seat from being sold twice.',
     gallery: {
-      about: 'Three cities count likes. Do they have to ask each other?',
-      why: 'A like never waits, and none is lost: what each city counted is added up later.',
+      about: 'Three cities count likes with a CRDT. Must they ask each other first?',
+      why: 'It always answers, and no like is lost: the replicas merge their counts later.',
       tries: {
         alone: {
-          title: 'Cut the three cities apart',
-          see: 'Every sign goes on counting, each only what its own city likes.',
+          title: 'Partition the three cities',
+          see: 'Every replica goes on counting, but only its own city’s likes.',
           came: likesEn,
         },
         together: {
-          title: 'Cut them apart for 6 seconds, then repair',
-          see: 'Each sign counts only what its own city likes.',
-          turns: ['Repaired: what each city counted is added up.'],
+          title: 'Counter CRDT: 6 s apart, then repair',
+          see: 'Each replica counts only its own city’s likes.',
+          turns: ['Repaired: the PN-Counter merges by adding up each city’s count.'],
           came: likesEn,
         },
         'later-wins': {
-          title: 'The same, if the later write wins',
-          see: 'Each sign counts only what its own city likes.',
-          turns: ['Repaired: only the latest count stays.'],
+          title: 'The same with last write wins',
+          see: 'Each replica counts only its own city’s likes.',
+          turns: ['Repaired: the count with the newest timestamp overwrites the others.'],
           came: likesEn,
         },
         list: {
-          title: 'Take candles off the list in Mumbai, add them in Delhi',
+          title: 'Set CRDT: remove candles in Mumbai, add them in Delhi',
           see: 'Meera puts candles on the list.',
           turns: [
-            'The cities are apart: Meera and Kabir can’t see what the other does.',
-            'Repaired: their lists become one.',
+            'Network partition: Meera and Kabir can’t see each other’s writes.',
+            'Repaired: the replicas merge their lists.',
           ],
           came: (n) =>
             `Candles are on the list in ${n.listed} of ${n.cities} cities.` +
-            (n.listed === n.cities ? ' Adding wins, and nobody had to choose.' : ''),
+            (n.listed === n.cities ? ' In an OR-Set, an add wins over a concurrent remove.' : ''),
         },
         page: {
-          title: 'Write on the same page in two cities, then repair',
+          title: 'Text CRDT: write on one page in two cities',
           see: 'Meera and Kabir write at once, and neither sees the other’s line.',
-          turns: ['Repaired: their pages become one.'],
+          turns: ['Repaired: the sequence CRDT (Fugue) merges their pages.'],
           came: (n) =>
             `Both lines are on the page, each in one piece, in ${n.whole} of ${n.cities} cities.`,
         },
         seats: {
-          title: 'Sell the last seats in three cities at once',
+          title: 'Where a CRDT fails: sell the last seats',
           see: 'Each city sells the same 90 seats, to its own people.',
-          turns: ['Repaired: now every sign counts what all three have sold.'],
+          turns: ['Repaired: the replicas converge, below zero. Escrow would prevent that.'],
           came: seatsEn,
         },
       },
@@ -126,83 +126,78 @@ export const says: SystemWords<Numbers> = {
           .trim(),
       beside: [
         {
-          episode: 'Mumbai counts 150 views, Delhi 100. Together that is 250.',
+          episode: '“With CRDTs, conflicts resolve themselves.”',
           run: (n) =>
-            n.lost === 0
-              ? `It is: ${count(n.likes)} likes of three cities, and none is missing.`
-              : `Only if counts are added up. Here the later one won: ${count(n.lost)} of ${count(n.likes)} likes are gone.`,
-        },
-        {
-          episode: 'Conflicts resolve themselves: mathematics guarantees it.',
-          run: (n) =>
-            `The copies always end alike. But nobody watches the seats. ${seatsEn(n)}`.trim(),
+            `The replicas converge, but an invariant such as “no seat is sold twice” can still break. ${seatsEn(n)}`.trim(),
         },
       ],
     },
     claims: {
       'likes-answered': 'Likes answered in time, in every city',
-      'likes-apart': 'Likes of other cities that a city lacks just before the repair',
-      'likes-agree': 'From the repair until all copies agree',
-      'likes-lost': 'Confirmed likes missing at the end',
-      'likes-lost-lww': 'The same, if the later write wins',
-      'list-kept': 'Cities whose list has diyas and lamps after the repair, and no sweets',
-      'list-versions':
-        'Versions of the list that Lata sees after the repair, if people decide by hand',
+      'likes-apart': 'Likes of other cities that a replica lacks just before the repair',
+      'likes-agree': 'From the repair until all replicas converge',
+      'likes-lost': 'PN-Counter: acknowledged likes that are lost at the end',
+      'likes-lost-lww': 'The same with last write wins',
+      'list-kept':
+        'OR-Set: replicas whose list has diyas and lamps after the repair, and no sweets',
+      'list-versions': 'Siblings: concurrent versions of the list that Lata sees after the repair',
       'list-back':
-        'Cities whose list has the sweets again, once she has kept all that is on any of them',
-      'page-whole': 'Cities whose page has all three words whole, in one order',
+        'Siblings: replicas whose list has the sweets again, once she has merged by union',
+      'page-whole': 'Sequence CRDT: replicas whose page has all three words whole, in one order',
       'page-backwards': 'The same, typed from the last letter to the first',
-      'seats-left': 'Seats left of 90 that three cities sold alone',
-      'seats-shared-sold': 'Seats sold if each city has 30 of its own to sell',
+      'seats-left': 'Seats left of 90 that three cities sold during a partition',
+      'seats-shared-sold': 'Escrow: seats sold if each city has 30 of its own to sell',
       'seats-one-city': 'The same, if only Mumbai buys: 60 stay free',
     },
   },
   'hi-Latn': {
     name: 'Likes aur lists',
     means:
-      'Teen sheher milkar likes dete hain, shopping list banate hain aur ek page likhte hain. Cables kaatiye: na kisi ko rukna padega, na baad mein kuch chunna padega.',
+      'Teen sheher CRDT, yaani merge hone wala data, share karte hain: likes ka counter, shopping list aur ek page. Network partition mein bhi har replica writes leta hai, aur repair ke baad sab converge karte hain, yaani ek jaise ho jaate hain. Par isse ek seat ka do baar bikna nahi rukta.',
     gallery: {
-      about: 'Teen sheher likes gin rahe hain. Kya ek-doosre se poochna zaroori hai?',
-      why: 'Like ko kabhi rukna nahi padta, aur koi like khota nahi: har sheher ki ginti baad mein jud jaati hai.',
+      about: 'Teen sheher CRDT se likes ginte hain. Kya ek-doosre se poochna zaroori hai?',
+      why: 'Jawab zaroor milta hai, aur koi like nahi khota: replicas ki ginti baad mein merge hoti hai.',
       tries: {
         alone: {
-          title: 'Teenon sheheron ko alag kijiye',
-          see: 'Har board ginta rehta hai, par sirf apne sheher ke likes.',
+          title: 'Partition: teenon sheher alag kijiye',
+          see: 'Har replica ginta rehta hai, par sirf apne sheher ke likes.',
           came: likesHiLatn,
         },
         together: {
-          title: '6 second alag rakhiye, phir repair',
-          see: 'Har board sirf apne sheher ke likes ginta hai.',
-          turns: ['Repair ho gaya: har sheher ki ginti jud jaati hai.'],
+          title: 'Counter CRDT: 6 second alag, phir repair',
+          see: 'Har replica sirf apne sheher ke likes ginta hai.',
+          turns: ['Repair ho gaya: PN-Counter har sheher ki ginti jodkar merge karta hai.'],
           came: likesHiLatn,
         },
         'later-wins': {
-          title: 'Wahi, par sirf sabse naya number rahe',
-          see: 'Har board sirf apne sheher ke likes ginta hai.',
-          turns: ['Repair ho gaya: ab sirf sabse naya number rehta hai.'],
+          title: 'Wahi partition, last write wins ke saath',
+          see: 'Har replica sirf apne sheher ke likes ginta hai.',
+          turns: ['Repair ho gaya: sirf sabse naye timestamp wali ginti bachti hai.'],
           came: likesHiLatn,
         },
         list: {
-          title: 'Mumbai mein list se candles hataiye, Delhi mein phir jodiye',
+          title: 'Set CRDT: Mumbai mein candles hataiye, Delhi mein jodiye',
           see: 'Meera list mein candles jodti hai.',
           turns: [
-            'Sheher alag hain: Meera aur Kabir ko ek-doosre ke badlaav nahi dikhte.',
-            'Repair ho gaya: dono ki list ek ho jaati hai.',
+            'Network partition: Meera aur Kabir ko ek-doosre ke badlaav nahi dikhte.',
+            'Repair ho gaya: replicas apni lists merge karte hain.',
           ],
           came: (n) =>
-            `Candles list mein hain: ${n.cities} mein se ${n.listed} sheher mein.` +
-            (n.listed === n.cities ? ' Jodna jeetta hai; kisi ko chunna nahi pada.' : ''),
+            `${n.cities} mein se ${n.listed} sheher ki list mein candles hain.` +
+            (n.listed === n.cities
+              ? ' OR-Set mein add aur remove saath hon, toh add jeetta hai.'
+              : ''),
         },
         page: {
-          title: 'Do sheheron mein ek hi page par likhiye, phir repair',
-          see: 'Meera aur Kabir ek saath likh rahe hain. Doosre ki line kisi ko nahi dikhti.',
-          turns: ['Repair ho gaya: dono ka page ek ho jaata hai.'],
-          came: (n) => `Dono lines poori hain: ${n.cities} mein se ${n.whole} sheher ke page par.`,
+          title: 'Text CRDT: do sheheron se ek page par likhiye',
+          see: 'Meera aur Kabir ko ek-doosre ki line nahi dikhti.',
+          turns: ['Repair ho gaya: sequence CRDT (Fugue) dono ke pages merge karta hai.'],
+          came: (n) => `${n.cities} mein se ${n.whole} sheher ke page par dono lines poori hain.`,
         },
         seats: {
-          title: 'Aakhri seats teenon sheheron mein ek saath bechiye',
+          title: 'Jahan CRDT kaafi nahi: aakhri seats bechiye',
           see: 'Har sheher wahi 90 seats apne logon ko bech raha hai.',
-          turns: ['Repair ho gaya: ab har board teenon sheheron ki bikri ginta hai.'],
+          turns: ['Repair ho gaya: replicas converge hue, par minus mein. Escrow isko rokta hai.'],
           came: seatsHiLatn,
         },
       },
@@ -212,83 +207,77 @@ export const says: SystemWords<Numbers> = {
           .trim(),
       beside: [
         {
-          episode: 'Mumbai mein 150 views, Delhi mein 100. Milakar 250.',
+          episode: '“CRDT ho, toh conflicts khud sulajh jaate hain.”',
           run: (n) =>
-            n.lost === 0
-              ? `Sahi: teen sheheron ke ${count(n.likes)} likes, sab maujood.`
-              : `Tabhi, jab ginti jodi jaye. Yahan sirf nayi ginti rahi: ${count(n.likes)} likes mein se ${count(n.lost)} gayab.`,
-        },
-        {
-          episode: 'Conflicts khud sulajh jaate hain: maths ki guarantee hai.',
-          run: (n) =>
-            `Copies aakhir mein hamesha ek jaisi. Par seats par kisi ki nazar nahi. ${seatsHiLatn(n)}`.trim(),
+            `Replicas converge toh karte hain, par “koi seat do baar na bike” jaisa invariant toot sakta hai. ${seatsHiLatn(n)}`.trim(),
         },
       ],
     },
     claims: {
       'likes-answered': 'Likes jinka jawab time par mila, har sheher mein',
-      'likes-apart': 'Repair se theek pehle: doosre sheheron ke likes jo yahan nahi hain',
-      'likes-agree': 'Repair ke baad kitni der mein copies ek jaisi',
-      'likes-lost': 'Confirm hue likes jo aakhir mein nahi hain',
-      'likes-lost-lww': 'Wahi, agar ghadi ke hisaab se naya jeetta hai',
-      'list-kept': 'Repair ke baad kitne sheheron ki list mein diyas aur lamps hain, sweets nahi',
-      'list-versions':
-        'Repair ke baad Lata ko list ke kitne versions dikhte hain, jab faisla logon ko karna hai',
+      'likes-apart': 'Repair se theek pehle: doosre sheheron ke likes jo replica ke paas nahi hain',
+      'likes-agree': 'Repair ke baad replicas kitni der mein converge hue',
+      'likes-lost': 'PN-Counter: confirm hue likes jo aakhir mein kho gaye',
+      'likes-lost-lww': 'Wahi ginti, last write wins ke saath',
+      'list-kept':
+        'OR-Set: repair ke baad kitne replicas ki list mein diyas aur lamps hain, sweets nahi',
+      'list-versions': 'Siblings: repair ke baad Lata ko list ke kitne versions dikhte hain',
       'list-back':
-        'Kitne sheheron ki list mein sweets wapas aayi, jab Lata ne har version ki sab cheezein rakhi',
-      'page-whole': 'Kitne sheheron ke page par teenon shabd poore hain, ek hi kram mein',
-      'page-backwards': 'Wahi, jab har shabd aakhri letter se ulta likha gaya',
-      'seats-left': '90 seats mein se bachi, jab teen sheheron ne alag-alag bechi',
-      'seats-shared-sold': 'Kitni seats biki, jab har sheher ke paas bechne ko apni 30 hain',
-      'seats-one-city': 'Wahi, jab sirf Mumbai kharidta hai: 60 khaali rehti hain',
+        'Siblings: jab Lata ne har version ki sab cheezein rakhi, toh kitne replicas mein sweets laut aayi',
+      'page-whole':
+        'Sequence CRDT: kitne replicas ke page par teenon shabd poore hain, ek hi kram mein',
+      'page-backwards': 'Wahi ginti, agar har shabd aakhri letter se ulta likha jaye',
+      'seats-left': 'Partition mein teenon sheheron ki bikri ke baad 90 mein se bachi seats',
+      'seats-shared-sold': 'Escrow: kitni seats biki, agar har sheher ke paas apni 30 hon',
+      'seats-one-city': 'Wahi ginti, agar sirf Mumbai kharide: 60 seats khaali rehti hain',
     },
   },
   hi: {
     name: 'लाइक और लिस्ट',
     means:
-      'तीन शहर मिलकर लाइक देते हैं, शॉपिंग लिस्ट बनाते हैं और एक पेज लिखते हैं। केबल काटिए: न किसी को रुकना पड़ेगा, न बाद में कुछ चुनना पड़ेगा।',
+      'तीन शहर CRDT, यानी मर्ज होने वाला डेटा, शेयर करते हैं: लाइक का काउंटर, शॉपिंग लिस्ट और एक पेज। Network partition में भी हर replica write लेता है, और रिपेयर के बाद सब converge करते हैं, यानी एक जैसे हो जाते हैं। पर इससे एक सीट का दो बार बिकना नहीं रुकता।',
     gallery: {
-      about: 'तीन शहर लाइक गिन रहे हैं। क्या एक-दूसरे से पूछना ज़रूरी है?',
-      why: 'लाइक को कभी रुकना नहीं पड़ता, और कोई लाइक खोता नहीं: हर शहर की गिनती बाद में जुड़ जाती है।',
+      about: 'तीन शहर CRDT से लाइक गिनते हैं। क्या एक-दूसरे से पूछना ज़रूरी है?',
+      why: 'जवाब ज़रूर मिलता है, और कोई लाइक नहीं खोता: हर replica की गिनती बाद में मर्ज होती है।',
       tries: {
         alone: {
-          title: 'तीनों शहरों को अलग कीजिए',
-          see: 'हर बोर्ड गिनता रहता है, पर सिर्फ़ अपने शहर के लाइक।',
+          title: 'Partition: तीनों शहर अलग कीजिए',
+          see: 'हर replica गिनता रहता है, पर सिर्फ़ अपने शहर के लाइक।',
           came: likesHi,
         },
         together: {
-          title: '6 सेकंड अलग रखिए, फिर रिपेयर',
-          see: 'हर बोर्ड सिर्फ़ अपने शहर के लाइक गिनता है।',
-          turns: ['रिपेयर हो गया: हर शहर की गिनती जुड़ जाती है।'],
+          title: 'Counter CRDT: 6 सेकंड अलग, फिर रिपेयर',
+          see: 'हर replica सिर्फ़ अपने शहर के लाइक गिनता है।',
+          turns: ['रिपेयर हो गया: PN-Counter हर शहर की गिनती जोड़कर मर्ज करता है।'],
           came: likesHi,
         },
         'later-wins': {
-          title: 'वही, पर सिर्फ़ सबसे नया नंबर रहे',
-          see: 'हर बोर्ड सिर्फ़ अपने शहर के लाइक गिनता है।',
-          turns: ['रिपेयर हो गया: अब सिर्फ़ सबसे नया नंबर रहता है।'],
+          title: 'वही partition, last write wins के साथ',
+          see: 'हर replica सिर्फ़ अपने शहर के लाइक गिनता है।',
+          turns: ['रिपेयर हो गया: सिर्फ़ सबसे नए टाइमस्टैम्प वाली गिनती बचती है।'],
           came: likesHi,
         },
         list: {
-          title: 'मुंबई में लिस्ट से candles हटाइए, दिल्ली में फिर जोड़िए',
+          title: 'Set CRDT: मुंबई में candles हटाइए, दिल्ली में जोड़िए',
           see: 'मीरा लिस्ट में candles जोड़ती है।',
           turns: [
-            'शहर अलग हैं: मीरा और कबीर को एक-दूसरे के बदलाव नहीं दिखते।',
-            'रिपेयर हो गया: दोनों की लिस्ट एक हो जाती है।',
+            'Network partition: मीरा और कबीर को एक-दूसरे के बदलाव नहीं दिखते।',
+            'रिपेयर हो गया: replica अपनी लिस्ट मर्ज करते हैं।',
           ],
           came: (n) =>
-            `Candles लिस्ट में हैं: ${n.cities} में से ${n.listed} शहर में।` +
-            (n.listed === n.cities ? ' जोड़ना जीतता है; किसी को चुनना नहीं पड़ा।' : ''),
+            `${n.cities} में से ${n.listed} शहर की लिस्ट में candles हैं।` +
+            (n.listed === n.cities ? ' OR-Set में add और remove साथ हों, तो add जीतता है।' : ''),
         },
         page: {
-          title: 'दो शहरों में एक ही पेज पर लिखिए, फिर रिपेयर',
-          see: 'मीरा और कबीर एक साथ लिख रहे हैं। दूसरे की लाइन किसी को नहीं दिखती।',
-          turns: ['रिपेयर हो गया: दोनों का पेज एक हो जाता है।'],
-          came: (n) => `दोनों लाइनें पूरी हैं: ${n.cities} में से ${n.whole} शहर के पेज पर।`,
+          title: 'Text CRDT: दो शहरों से एक पेज पर लिखिए',
+          see: 'मीरा और कबीर को एक-दूसरे की लाइन नहीं दिखती।',
+          turns: ['रिपेयर हो गया: sequence CRDT (Fugue) दोनों के पेज मर्ज करता है।'],
+          came: (n) => `${n.cities} में से ${n.whole} शहर के पेज पर दोनों लाइनें पूरी हैं।`,
         },
         seats: {
-          title: 'आख़िरी सीटें तीनों शहरों में एक साथ बेचिए',
+          title: 'जहाँ CRDT काफ़ी नहीं: आख़िरी सीटें बेचिए',
           see: 'हर शहर वही 90 सीटें अपने लोगों को बेच रहा है।',
-          turns: ['रिपेयर हो गया: अब हर बोर्ड तीनों शहरों की बिक्री गिनता है।'],
+          turns: ['रिपेयर हो गया: replica converge हुए, पर माइनस में। Escrow इसे रोकता है।'],
           came: seatsHi,
         },
       },
@@ -296,32 +285,26 @@ export const says: SystemWords<Numbers> = {
         [`कन्फ़र्म हुए लाइक: ${count(n.likes)}, खोए: ${count(n.lost)}।`, seatsHi(n)].join(' ').trim(),
       beside: [
         {
-          episode: 'मुंबई में 150 व्यूज़, दिल्ली में 100। मिलाकर 250।',
+          episode: '“CRDT हो, तो conflict ख़ुद सुलझ जाते हैं।”',
           run: (n) =>
-            n.lost === 0
-              ? `सही: तीन शहरों के ${count(n.likes)} लाइक, सब मौजूद।`
-              : `तभी, जब गिनती जोड़ी जाए। यहाँ सिर्फ़ नई गिनती रही: ${count(n.likes)} लाइक में से ${count(n.lost)} ग़ायब।`,
-        },
-        {
-          episode: 'टकराव ख़ुद सुलझ जाते हैं: गणित की गारंटी है।',
-          run: (n) => `कॉपी आख़िर में हमेशा एक जैसी। पर सीटों पर किसी की नज़र नहीं। ${seatsHi(n)}`.trim(),
+            `Replica converge तो करते हैं, पर “कोई सीट दो बार न बिके” जैसा invariant टूट सकता है। ${seatsHi(n)}`.trim(),
         },
       ],
     },
     claims: {
       'likes-answered': 'लाइक जिनका जवाब समय पर मिला, हर शहर में',
-      'likes-apart': 'रिपेयर से ठीक पहले: दूसरे शहरों के लाइक जो यहाँ नहीं हैं',
-      'likes-agree': 'रिपेयर के बाद कितनी देर में कॉपी एक जैसी',
-      'likes-lost': 'कन्फ़र्म हुए लाइक जो आख़िर में नहीं हैं',
-      'likes-lost-lww': 'वही, अगर घड़ी के हिसाब से नया जीतता है',
-      'list-kept': 'रिपेयर के बाद कितने शहरों की लिस्ट में दीये और लैंप हैं, मिठाई नहीं',
-      'list-versions': 'रिपेयर के बाद लता को लिस्ट के कितने वर्शन दिखते हैं, जब फ़ैसला लोगों को करना है',
-      'list-back': 'कितने शहरों की लिस्ट में मिठाई वापस आई, जब लता ने हर वर्शन की सब चीज़ें रखीं',
-      'page-whole': 'कितने शहरों के पेज पर तीनों शब्द पूरे हैं, एक ही क्रम में',
-      'page-backwards': 'वही, जब हर शब्द आख़िरी अक्षर से उल्टा लिखा गया',
-      'seats-left': '90 सीटों में से बची, जब तीन शहरों ने अलग-अलग बेचीं',
-      'seats-shared-sold': 'कितनी सीटें बिकीं, जब हर शहर के पास बेचने को अपनी 30 हैं',
-      'seats-one-city': 'वही, जब सिर्फ़ मुंबई ख़रीदता है: 60 ख़ाली रहती हैं',
+      'likes-apart': 'रिपेयर से ठीक पहले: दूसरे शहरों के लाइक जो replica के पास नहीं हैं',
+      'likes-agree': 'रिपेयर के बाद replica कितनी देर में converge हुए',
+      'likes-lost': 'PN-Counter: कन्फ़र्म हुए लाइक जो आख़िर में खो गए',
+      'likes-lost-lww': 'वही गिनती, last write wins के साथ',
+      'list-kept': 'OR-Set: रिपेयर के बाद कितने replica की लिस्ट में दीये और लैंप हैं, मिठाई नहीं',
+      'list-versions': 'Siblings: रिपेयर के बाद लता को लिस्ट के कितने वर्शन दिखते हैं',
+      'list-back': 'Siblings: जब लता ने हर वर्शन की सब चीज़ें रखीं, तो कितने replica में मिठाई लौट आई',
+      'page-whole': 'Sequence CRDT: कितने replica के पेज पर तीनों शब्द पूरे हैं, एक ही क्रम में',
+      'page-backwards': 'वही गिनती, अगर हर शब्द आख़िरी अक्षर से उल्टा लिखा जाए',
+      'seats-left': 'Partition में तीनों शहरों की बिक्री के बाद 90 में से बची सीटें',
+      'seats-shared-sold': 'Escrow: कितनी सीटें बिकीं, अगर हर शहर के पास अपनी 30 हों',
+      'seats-one-city': 'वही गिनती, अगर सिर्फ़ मुंबई ख़रीदे: 60 सीटें ख़ाली रहती हैं',
     },
   },
 };

@@ -3,10 +3,9 @@ import type { SystemWords } from '../system.ts';
 import { claimsIn } from './paytm/claims.ts';
 
 interface Numbers {
-  /** Payments from wallets, those that had a yes or a no, and how long half of those paid took, in micros. */
+  /** Payments from wallets, and those that had a yes or a no. */
   readonly asked: number;
   readonly answered: number;
-  readonly median: number;
   /** On the side that was cut off: payments that were asked for, and told yes. */
   readonly walletAsked: number;
   readonly walletPaid: number;
@@ -38,22 +37,22 @@ const familyEn = (n: Numbers): string =>
   joined(
     `Told “Paid”: ${n.paid} of ${n.tried}. The wallet had ${rupees(n.had)} and now says ${rupees(n.left)}.`,
     n.left < 0 && `They owe it ${rupees(-n.left)}.`,
-    n.neverTaken > 0 && `It looks right, but ${rupees(n.neverTaken)} was never taken.`,
-    n.paid < n.tried && 'The price of never falling below zero is a “no”.',
+    n.neverTaken > 0 && `It looks right, but ${rupees(n.neverTaken)} was never debited.`,
+    n.paid < n.tried && 'Never falling below zero costs availability.',
   );
 const familyHiLatn = (n: Numbers): string =>
   joined(
     `“Paid” dikha: ${n.tried} mein se ${n.paid} ko. Wallet mein ${rupees(n.had)} tha, ab ${rupees(n.left)} hai.`,
     n.left < 0 && `Ab inhein wallet ko ${rupees(-n.left)} lautane hain.`,
-    n.neverTaken > 0 && `Dikhta sahi hai, par ${rupees(n.neverTaken)} kabhi kata hi nahi.`,
-    n.paid < n.tried && 'Minus mein na jaane ki keemat ek “nahi” hai.',
+    n.neverTaken > 0 && `Balance sahi dikhta hai, par ${rupees(n.neverTaken)} kabhi kata hi nahi.`,
+    n.paid < n.tried && 'Minus se bachne ki keemat availability hai.',
   );
 const familyHi = (n: Numbers): string =>
   joined(
     `पेमेंट हुआ: ${n.tried} में से ${n.paid} का। वॉलेट में ${rupees(n.had)} थे, अब ${rupees(n.left)} हैं।`,
     n.left < 0 && `अब इन्हें वॉलेट को ${rupees(-n.left)} लौटाने हैं।`,
-    n.neverTaken > 0 && `दिखता सही है, पर ${rupees(n.neverTaken)} कभी कटे ही नहीं।`,
-    n.paid < n.tried && 'माइनस में न जाने की क़ीमत एक “नहीं” है।',
+    n.neverTaken > 0 && `बैलेंस सही दिखता है, पर ${rupees(n.neverTaken)} कभी कटे ही नहीं।`,
+    n.paid < n.tried && 'माइनस से बचने की क़ीमत availability है।',
   );
 
 const isCut = (n: Numbers): boolean => n.walletAsked + n.cardAsked + n.neftAsked > 0;
@@ -62,60 +61,60 @@ export const says: SystemWords<Numbers> = {
   en: {
     name: 'Wallet, card, NEFT',
     means:
-      'This wallet pays from what your city knows, and finds out afterwards. In a partition it refuses once a city has approved ₹300. A simplified model of a wallet like Paytm’s; not affiliated.',
+      'Each city pays from its own replica of the wallet (AP). Reconciliation, the matching of accounts, comes later. In a network partition a replica approves up to ₹300 of a wallet, then refuses. Real NEFT debits you at once and settles between banks in batches; this model checks the balance only at the batch. A simplified model of a wallet like Paytm’s; not affiliated.',
     claims: claimsIn('en'),
     gallery: {
-      about: 'Two cities pay from one wallet while the line is cut. Who gets the bill?',
-      why: 'Nobody waits at the counter. What went wrong is listed afterwards, to the rupee.',
+      about: 'Two cities pay from one wallet in a network partition. Who bears the loss?',
+      why: 'It answers up to a limit of ₹300, then refuses. Reconciliation lists every conflict.',
       tries: {
         both: {
-          title: 'Cut the north off, and pay from both phones',
+          title: 'CRDT: cut the north off, and pay from both phones',
           see: 'Kabir in Delhi and Divya in Bengaluru share ₹300.',
           turns: [
-            'Both paid ₹200. Each city knows only its own payment.',
-            'Repaired: watch each sign learn of the other payment.',
+            'Both paid ₹200. Each replica knows only its own side’s payment.',
+            'Repaired: the wallet is a grow-only set of payments, so both are kept.',
           ],
           came: familyEn,
         },
         'later-wins': {
-          title: 'The same, if the newest clock wins',
-          see: 'The wallet is one number now, and the later write replaces it.',
+          title: 'The same with last write wins',
+          see: 'The wallet is one number now, and the newest timestamp wins.',
           turns: [
             'Both paid ₹200. Each side says ₹100.',
-            'Repaired: Kabir’s ₹100 is newer, so Divya’s payment vanishes.',
+            'Repaired: Kabir’s write is newer, so Divya’s debit is a lost write.',
           ],
           came: familyEn,
         },
         'shared-out': {
-          title: 'Give each city its own share',
+          title: 'Escrow: give each city its own share',
           see: 'Each of the five cities may spend ₹60 of the ₹300.',
           turns: ['Kabir’s ₹200 is more than Delhi’s share. Divya’s ₹50 fits.'],
           came: familyEn,
         },
         majority: {
-          title: 'Let a majority decide, as a bank does',
-          see: 'Three of the five cities must agree to each payment.',
+          title: 'CP: let a majority decide',
+          see: 'Three of the five replicas must agree to each payment.',
           turns: [
-            'Only the south is a majority: Divya can pay, Kabir cannot.',
-            'Repaired: the north catches up.',
+            'Only the south has a majority: Divya can pay, Kabir cannot.',
+            'Repaired: the north’s replicas catch up.',
           ],
           came: familyEn,
         },
         card: {
-          title: 'Pay by card instead',
+          title: 'Card: offline approval',
           see: 'Their card has ₹500. Divya pays ₹400, then Kabir ₹300.',
           turns: [
-            'Kabir’s terminal heard nothing for 2 s, and said yes by itself.',
+            'After a 2 s timeout, Kabir’s terminal approved offline: below its floor limit.',
             'Repaired: the terminal sends the sale to the bank.',
           ],
           came: (n) =>
             n.shopLacks > 0
-              ? `The bank declined it after the sale. The account is right, and the shop lacks ${rupees(n.shopLacks)}.`
+              ? `The bank declined it after the sale. The account is right, and the shop loses ${rupees(n.shopLacks)}.`
               : 'The bank has declined no sale.',
         },
         neft: {
-          title: 'Send it by NEFT instead',
-          see: 'Orders are paid in batches: every 10 s here, every half hour really.',
+          title: 'NEFT: batch settlement',
+          see: 'A batch every 10 s here, every half hour in real NEFT.',
           turns: [
             'Both orders are accepted. Only Divya’s can reach the next batch.',
             'Repaired: Kabir’s order waits for the batch at 20 s.',
@@ -126,9 +125,9 @@ export const says: SystemWords<Numbers> = {
               : 'No order was paid late.',
         },
         crowd: {
-          title: 'Cut the north off for 30 s while 150 people pay',
-          see: 'Fifty wallets, each shared by two cities. The bill comes after the repair.',
-          turns: ['Repaired: now the cities find out.'],
+          title: 'A 30 s partition while 150 people pay',
+          see: 'Fifty wallets, each shared by two cities. Reconciliation follows the repair.',
+          turns: ['Repaired: the replicas merge, and the conflicts come to light.'],
         },
       },
       end: (n) =>
@@ -138,29 +137,22 @@ export const says: SystemWords<Numbers> = {
             : `${count(n.answered)} of ${count(n.asked)} wallet payments were answered.`,
           n.owed > 0 &&
             `The price: ${rupees(n.owed)} below zero, in ${count(n.belowZero)} of ${count(n.wallets)} wallets.`,
-          n.forgotten > 0 && `${rupees(n.forgotten)} was told “Paid” and never taken.`,
+          n.forgotten > 0 && `${rupees(n.forgotten)} was told “Paid” and never debited.`,
           isCut(n) &&
-            `On the side that was cut off, told yes: ${count(n.walletPaid)} of ${count(n.walletAsked)} by wallet, ${count(n.cardPaid)} of ${count(n.cardAsked)} by card, ${count(n.neftPaid)} of ${count(n.neftAsked)} by NEFT, which pays later.`,
+            `On the side that was cut off, approved: ${count(n.walletPaid)} of ${count(n.walletAsked)} by wallet, ${count(n.cardPaid)} of ${count(n.cardAsked)} by card, ${count(n.neftPaid)} of ${count(n.neftAsked)} by NEFT, which pays later.`,
         ),
       beside: [
         {
-          episode: 'A payment takes 150 to 400 ms, and 99.1 % succeed.',
+          episode: '“Only 0.01 % of payments conflict.” (An assumed figure.)',
           run: (n) =>
-            n.median === 0
-              ? 'Nobody has paid yet.'
-              : `Half took up to ${duration(n.median)}; ${count(n.answered)} of ${count(n.asked)} were answered. There is no app and no merchant’s system here.`,
+            `Below zero: ${count(n.belowZero)} of ${count(n.wallets)} wallets. It depends on the workload: here two cities share every wallet.`,
         },
         {
-          episode: '0.01 % of payments conflict.',
-          run: (n) =>
-            `Below zero: ${count(n.belowZero)} of ${count(n.wallets)} wallets. Here every wallet is shared by two cities, and a cut takes much of the run.`,
-        },
-        {
-          episode: 'The latest timestamp settles a difference in balance.',
+          episode: '“If balances differ, the latest timestamp settles it.”',
           run: (n) =>
             n.forgotten > 0
-              ? `That forgot payments of ${rupees(n.forgotten)}. It is right for a profile picture, and wrong for a sum.`
-              : 'No payment is forgotten here. Let the newest clock win, cut, and see: a sum needs no winner.',
+              ? `Last write wins lost debits of ${rupees(n.forgotten)}. It suits a profile picture, but not a balance.`
+              : 'No debit is lost so far. Choose last write wins, pay on both sides of a partition, and one will be.',
         },
       ],
     },
@@ -168,73 +160,73 @@ export const says: SystemWords<Numbers> = {
   'hi-Latn': {
     name: 'Wallet, card, NEFT',
     means:
-      'Aapke sheher ko jitna pata hai, yeh wallet usi par payment kar deta hai; hisaab baad mein. Partition mein ek sheher ₹300 tak approve karta hai, phir mana. Paytm jaise wallet ka aasaan model; Paytm se koi sambandh nahi.',
+      'Har sheher wallet ke apne replica se payment karta hai (AP). Reconciliation, yaani hisaab milana, baad mein hota hai. Network partition mein replica ek wallet ke ₹300 tak approve karta hai, phir mana kar deta hai. Asli NEFT mein paise turant katte hain, aur banks ka settlement batch mein hota hai; yeh model balance batch ke time hi dekhta hai. Paytm jaise wallet ka aasaan model; Paytm se koi sambandh nahi.',
     claims: claimsIn('hi-Latn'),
     gallery: {
-      about: 'Line kati hai, aur do sheher ek hi wallet se pay karte hain. Bill kiske naam?',
-      why: 'Counter par kisi ko rukna nahi padta. Gadbadi ka hisaab baad mein, ek-ek rupaye ka.',
+      about: 'Network partition mein do sheher ek hi wallet se pay karte hain. Nuksaan kiska?',
+      why: '₹300 ki limit tak haan, phir mana. Reconciliation mein paai-paai ka hisaab hota hai.',
       tries: {
         both: {
-          title: 'North ko kaatna, aur dono phones se pay karna',
-          see: 'Delhi mein Kabir, Bengaluru mein Divya. Wallet ek, usmein ₹300.',
+          title: 'CRDT: north ko kaatiye, dono phones se pay kijiye',
+          see: 'Kabir aur Divya ka wallet ek hai, usmein ₹300 hain.',
           turns: [
-            'Dono ne ₹200 diye. Har sheher ko sirf apna payment pata hai.',
-            'Repair hua: dekhiye, har board ko doosre payment ka pata chalega.',
+            'Dono ne ₹200 diye. Har replica ko sirf apni taraf ka payment pata hai.',
+            'Repair hua: wallet payments ka grow-only set hai, isliye dono payments bache.',
           ],
           came: familyHiLatn,
         },
         'later-wins': {
-          title: 'Wahi cut, par ab baad wala write jeetta hai',
-          see: 'Ab wallet sirf ek number hai, aur baad wala write usko badal deta hai.',
+          title: 'Wahi partition, last write wins ke saath',
+          see: 'Ab wallet sirf ek balance hai, aur naya timestamp jeetta hai.',
           turns: [
             'Dono ne ₹200 diye. Dono taraf ₹100 dikhta hai.',
-            'Repair hua: Kabir ka ₹100 naya hai, toh Divya ka payment gayab hoga.',
+            'Repair hua: Kabir ka write naya hai, isliye Divya ka debit kho gaya: lost write.',
           ],
           came: familyHiLatn,
         },
         'shared-out': {
-          title: 'Har sheher ko uska hissa dena',
-          see: '₹300 mein se paanchon sheheron ka hissa: ₹60-₹60.',
-          turns: ['Kabir ka ₹200 Delhi ke hisse se bada hai. Divya ka ₹50 chal gaya.'],
+          title: 'Escrow: har sheher ko uska hissa dijiye',
+          see: 'Har sheher ₹300 mein se ₹60 kharch kar sakta hai.',
+          turns: ['Kabir ka ₹200 Delhi ke hisse se zyada hai. Divya ka ₹50 ka payment ho gaya.'],
           came: familyHiLatn,
         },
         majority: {
-          title: 'Bank ki tarah majority se faisla',
-          see: 'Har payment par paanch mein se teen sheheron ki haan chahiye.',
+          title: 'CP: faisla majority ko karne dijiye',
+          see: 'Har payment par paanch mein se teen replicas ki haan chahiye.',
           turns: [
             'Majority sirf south mein hai: Divya ka payment hua, Kabir ka nahi.',
-            'Repair hua: north ko bhi khabar mil gayi.',
+            'Repair hua: north ke replicas tak bhi payment pahunch gaya.',
           ],
           came: familyHiLatn,
         },
         card: {
-          title: 'Card se pay karna',
-          see: 'Card par ₹500 hai. Pehle Divya ka ₹400, phir Kabir ka ₹300.',
+          title: 'Card: offline approval',
+          see: 'Card par ₹500 hain. Pehle Divya ka ₹400 ka payment, phir Kabir ka ₹300 ka.',
           turns: [
-            'Kabir ke terminal ko 2 s tak jawab nahi mila, toh usne khud haan kar di.',
+            '2 s ke timeout ke baad Kabir ke terminal ne floor limit ke andar khud haan kar di.',
             'Repair hua: terminal woh payment bank ko bhejta hai.',
           ],
           came: (n) =>
             n.shopLacks > 0
-              ? `Saamaan bikne ke baad bank ne mana kiya. Account sahi hai, aur dukaan ko ${rupees(n.shopLacks)} ka nuksaan.`
+              ? `Saamaan bikne ke baad bank ne mana kiya. Account sahi hai, par dukaan ko ${rupees(n.shopLacks)} ka nuksaan hua.`
               : 'Bank ne kisi payment ko mana nahi kiya.',
         },
         neft: {
-          title: 'NEFT se bhejna',
-          see: 'Paisa batch mein jaata hai: yahan har 10 s, asal mein har aadhe ghante.',
+          title: 'NEFT: batch settlement',
+          see: 'Batch yahan har 10 s mein chalta hai, asli NEFT mein har aadhe ghante.',
           turns: [
-            'Dono orders le liye gaye. Agle batch tak sirf Divya ka pahunchega.',
+            'Dono orders le liye gaye. Agle batch tak sirf Divya ka order pahunchega.',
             'Repair hua: Kabir ka order 20 s wale batch ke intezaar mein hai.',
           ],
           came: (n) =>
             n.waited > 0
-              ? `Kabir ke order ka batch chhoot gaya; paisa ${duration(n.waited)} baad pahuncha. Ek rupaya bhi kam nahi.`
+              ? `Kabir ke order ka batch chhoot gaya; paisa ${duration(n.waited)} baad pahuncha. Ek rupaya bhi kam nahi hua.`
               : 'Kisi order mein der nahi hui.',
         },
         crowd: {
-          title: '150 customers, aur north 30 s ke liye alag',
-          see: 'Pachaas wallets, har ek do sheheron ka. Bill repair ke baad aayega.',
-          turns: ['Repair hua: ab sheheron ko pata chalta hai.'],
+          title: '150 customers, aur 30 s ka partition',
+          see: 'Pachaas wallets, har ek do sheheron ka. Reconciliation repair ke baad hoga.',
+          turns: ['Repair hua: replicas merge karte hain, aur conflicts saamne aate hain.'],
         },
       },
       end: (n) =>
@@ -250,23 +242,16 @@ export const says: SystemWords<Numbers> = {
         ),
       beside: [
         {
-          episode: 'Ek payment mein 150 se 400 ms lagte hain, aur 99.1 % ho jaate hain.',
+          episode: '“Sirf 0.01 % payments mein conflict hota hai.” (Maana hua aankda.)',
           run: (n) =>
-            n.median === 0
-              ? 'Abhi koi payment nahi hua.'
-              : `Aadhe payments ${duration(n.median)} ke andar hue; jawab aaya: ${count(n.asked)} mein se ${count(n.answered)}. Yahan na app hai, na dukaan ka system.`,
+            `${count(n.wallets)} mein se ${count(n.belowZero)} wallet minus mein hain. Yeh workload par nirbhar hai: yahan har wallet do sheheron se chalta hai.`,
         },
         {
-          episode: '0.01 % payments mein conflict hota hai.',
-          run: (n) =>
-            `Minus mein wallets: ${count(n.wallets)} mein se ${count(n.belowZero)}. Yahan har wallet do sheheron ka hai, aur line kaafi der kati rehti hai.`,
-        },
-        {
-          episode: 'Balance alag ho, toh sabse naya timestamp faisla karta hai.',
+          episode: '“Balance alag hon, toh sabse naya timestamp faisla karta hai.”',
           run: (n) =>
             n.forgotten > 0
-              ? `Isse ${rupees(n.forgotten)} ke payments gayab hue. Profile photo ke liye yeh theek hai, rakam ke liye galat.`
-              : 'Yahan koi payment gayab nahi hua. “Naya jeete” chunkar cable kaatiye, aur dekhiye: payments jode jaate hain, chune nahi.',
+              ? `Last write wins se ${rupees(n.forgotten)} ke debits kho gaye. Profile photo ke liye yeh theek hai, balance ke liye nahi.`
+              : 'Abhi tak koi debit nahi khoya. Agar last write wins chunkar partition ke dono taraf pay karenge, toh ek debit kho jayega.',
         },
       ],
     },
@@ -274,73 +259,73 @@ export const says: SystemWords<Numbers> = {
   hi: {
     name: 'वॉलेट, कार्ड, NEFT',
     means:
-      'आपके शहर को जितना पता है, यह वॉलेट उसी पर पेमेंट कर देता है; हिसाब बाद में। नेटवर्क कटा हो, तो एक शहर ₹300 तक मंज़ूरी देता है, फिर मना। Paytm जैसे वॉलेट का आसान मॉडल; Paytm से कोई संबंध नहीं।',
+      'हर शहर वॉलेट के अपने replica से पेमेंट करता है (AP)। Reconciliation, यानी हिसाब मिलाना, बाद में होता है। Network partition में replica एक वॉलेट के ₹300 तक मंज़ूर करता है, फिर मना कर देता है। असली NEFT में पैसे तुरंत कटते हैं, और बैंकों का settlement बैच में होता है; यह मॉडल बैलेंस बैच के समय ही देखता है। Paytm जैसे वॉलेट का आसान मॉडल; Paytm से कोई संबंध नहीं।',
     claims: claimsIn('hi'),
     gallery: {
-      about: 'लाइन कटी है, और दो शहर एक ही वॉलेट से पेमेंट करते हैं। बिल किसके नाम?',
-      why: 'काउंटर पर किसी को रुकना नहीं पड़ता। गड़बड़ी का हिसाब बाद में, एक-एक रुपये का।',
+      about: 'Network partition में दो शहर एक ही वॉलेट से पेमेंट करते हैं। नुक़सान किसका?',
+      why: '₹300 की लिमिट तक हाँ, फिर मना। Reconciliation में पाई-पाई का हिसाब होता है।',
       tries: {
         both: {
-          title: 'नॉर्थ को काटना, और दोनों फ़ोन से पेमेंट करना',
-          see: 'दिल्ली में कबीर, बेंगलुरु में दिव्या। वॉलेट एक, उसमें ₹300।',
+          title: 'CRDT: नॉर्थ को काटिए, दोनों फ़ोन से पेमेंट कीजिए',
+          see: 'कबीर और दिव्या का वॉलेट एक है, उसमें ₹300 हैं।',
           turns: [
-            'दोनों ने ₹200 दिए। हर शहर को सिर्फ़ अपना पेमेंट पता है।',
-            'केबल जुड़ीं: देखिए, हर बोर्ड को दूसरे पेमेंट का पता चलेगा।',
+            'दोनों ने ₹200 दिए। हर replica को सिर्फ़ अपनी तरफ़ का पेमेंट पता है।',
+            'केबल जुड़ीं: वॉलेट पेमेंट का grow-only set है, इसलिए दोनों पेमेंट बचे।',
           ],
           came: familyHi,
         },
         'later-wins': {
-          title: 'वही कट, पर अब बाद में लिखा नंबर जीतता है',
-          see: 'अब वॉलेट सिर्फ़ एक नंबर है, और बाद में लिखा नंबर ही रहता है।',
+          title: 'वही partition, last write wins के साथ',
+          see: 'अब वॉलेट सिर्फ़ एक बैलेंस है, और नया टाइमस्टैम्प जीतता है।',
           turns: [
             'दोनों ने ₹200 दिए। दोनों तरफ़ ₹100 दिखते हैं।',
-            'केबल जुड़ीं: कबीर के ₹100 नए हैं, तो दिव्या का पेमेंट ग़ायब होगा।',
+            'केबल जुड़ीं: कबीर का write नया है, इसलिए दिव्या का डेबिट खो गया: lost write।',
           ],
           came: familyHi,
         },
         'shared-out': {
-          title: 'हर शहर को उसका हिस्सा देना',
-          see: '₹300 में से पाँचों शहरों का हिस्सा: ₹60-₹60।',
-          turns: ['कबीर के ₹200 दिल्ली के हिस्से से ज़्यादा हैं। दिव्या के ₹50 चल गए।'],
+          title: 'Escrow: हर शहर को उसका हिस्सा दीजिए',
+          see: 'हर शहर ₹300 में से ₹60 ख़र्च कर सकता है।',
+          turns: ['कबीर के ₹200 दिल्ली के हिस्से से ज़्यादा हैं। दिव्या का ₹50 का पेमेंट हो गया।'],
           came: familyHi,
         },
         majority: {
-          title: 'बैंक की तरह मेजॉरिटी से फ़ैसला',
-          see: 'हर पेमेंट पर पाँच में से तीन शहरों की हाँ चाहिए।',
+          title: 'CP: फ़ैसला मेजॉरिटी को करने दीजिए',
+          see: 'हर पेमेंट पर पाँच में से तीन replica की हाँ चाहिए।',
           turns: [
             'मेजॉरिटी सिर्फ़ साउथ में है: दिव्या का पेमेंट हुआ, कबीर का नहीं।',
-            'केबल जुड़ीं: नॉर्थ को भी ख़बर मिल गई।',
+            'केबल जुड़ीं: नॉर्थ के replica तक भी पेमेंट पहुँच गया।',
           ],
           came: familyHi,
         },
         card: {
-          title: 'कार्ड से पेमेंट करना',
-          see: 'कार्ड पर ₹500 हैं। पहले दिव्या के ₹400, फिर कबीर के ₹300।',
+          title: 'कार्ड: ऑफ़लाइन मंज़ूरी',
+          see: 'कार्ड पर ₹500 हैं। पहले दिव्या का ₹400 का पेमेंट, फिर कबीर का ₹300 का।',
           turns: [
-            'कबीर के टर्मिनल को 2 सेकंड जवाब नहीं मिला, तो उसने ख़ुद हाँ कर दी।',
+            '2 सेकंड के timeout के बाद कबीर के टर्मिनल ने floor limit के अंदर ख़ुद हाँ कर दी।',
             'केबल जुड़ीं: टर्मिनल वह पेमेंट बैंक को भेजता है।',
           ],
           came: (n) =>
             n.shopLacks > 0
-              ? `सामान बिकने के बाद बैंक ने मना किया। खाता सही है, और दुकान को ${rupees(n.shopLacks)} का नुक़सान।`
+              ? `सामान बिकने के बाद बैंक ने मना किया। खाता सही है, पर दुकान को ${rupees(n.shopLacks)} का नुक़सान हुआ।`
               : 'बैंक ने किसी पेमेंट को मना नहीं किया।',
         },
         neft: {
-          title: 'NEFT से भेजना',
-          see: 'पैसा बैच में जाता है: यहाँ हर 10 सेकंड, असल में हर आधे घंटे।',
+          title: 'NEFT: बैच में settlement',
+          see: 'बैच यहाँ हर 10 सेकंड में चलता है, असली NEFT में हर आधे घंटे।',
           turns: [
-            'दोनों ऑर्डर ले लिए गए। अगले बैच तक सिर्फ़ दिव्या का पहुँचेगा।',
+            'दोनों ऑर्डर ले लिए गए। अगले बैच तक सिर्फ़ दिव्या का ऑर्डर पहुँचेगा।',
             'केबल जुड़ीं: कबीर का ऑर्डर 20 s वाले बैच के इंतज़ार में है।',
           ],
           came: (n) =>
             n.waited > 0
-              ? `कबीर के ऑर्डर का बैच छूट गया; पैसा ${duration(n.waited)} बाद पहुँचा। एक रुपया भी कम नहीं।`
+              ? `कबीर के ऑर्डर का बैच छूट गया; पैसा ${duration(n.waited)} बाद पहुँचा। एक रुपया भी कम नहीं हुआ।`
               : 'किसी ऑर्डर में देर नहीं हुई।',
         },
         crowd: {
-          title: '150 ग्राहक, और नॉर्थ 30 सेकंड के लिए अलग',
-          see: 'पचास वॉलेट, हर एक दो शहरों का। बिल केबल जुड़ने के बाद आएगा।',
-          turns: ['केबल जुड़ीं: अब शहरों को पता चलता है।'],
+          title: '150 ग्राहक, और 30 सेकंड का partition',
+          see: 'पचास वॉलेट, हर एक दो शहरों का। Reconciliation केबल जुड़ने के बाद होगा।',
+          turns: ['केबल जुड़ीं: replica मर्ज करते हैं, और conflict सामने आते हैं।'],
         },
       },
       end: (n) =>
@@ -356,23 +341,16 @@ export const says: SystemWords<Numbers> = {
         ),
       beside: [
         {
-          episode: 'एक पेमेंट में 150 से 400 ms लगते हैं, और 99.1 % हो जाते हैं।',
+          episode: '“सिर्फ़ 0.01 % पेमेंट में conflict होता है।” (माना हुआ आँकड़ा।)',
           run: (n) =>
-            n.median === 0
-              ? 'अभी कोई पेमेंट नहीं हुआ।'
-              : `आधे पेमेंट ${duration(n.median)} के अंदर हुए; जवाब आया: ${count(n.asked)} में से ${count(n.answered)}। यहाँ न ऐप है, न दुकान का सिस्टम।`,
+            `${count(n.wallets)} में से ${count(n.belowZero)} वॉलेट माइनस में हैं। यह workload पर निर्भर है: यहाँ हर वॉलेट दो शहरों से चलता है।`,
         },
         {
-          episode: '0.01 % पेमेंट में टकराव होता है।',
-          run: (n) =>
-            `माइनस में वॉलेट: ${count(n.wallets)} में से ${count(n.belowZero)}। यहाँ हर वॉलेट दो शहरों का है, और लाइन काफ़ी देर कटी रहती है।`,
-        },
-        {
-          episode: 'बैलेंस अलग हों, तो सबसे नया टाइमस्टैम्प फ़ैसला करता है।',
+          episode: '“बैलेंस अलग हों, तो सबसे नया टाइमस्टैम्प फ़ैसला करता है।”',
           run: (n) =>
             n.forgotten > 0
-              ? `इससे ${rupees(n.forgotten)} के पेमेंट ग़ायब हुए। प्रोफ़ाइल फ़ोटो के लिए यह ठीक है, रक़म के लिए ग़लत।`
-              : 'यहाँ कोई पेमेंट ग़ायब नहीं हुआ। “नया जीते” चुनकर केबल काटिए, और देखिए: पेमेंट जोड़े जाते हैं, चुने नहीं।',
+              ? `Last write wins से ${rupees(n.forgotten)} के डेबिट खो गए। प्रोफ़ाइल फ़ोटो के लिए यह ठीक है, बैलेंस के लिए नहीं।`
+              : 'अभी तक कोई डेबिट नहीं खोया। अगर last write wins चुनकर partition के दोनों तरफ़ पेमेंट करेंगे, तो एक डेबिट खो जाएगा।',
         },
       ],
     },

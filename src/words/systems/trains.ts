@@ -2,7 +2,7 @@ import { plural } from '../counted/en.ts';
 import { count, duration } from '../format.ts';
 import type { SystemWords } from '../system.ts';
 
-/** Looks at boards, and how they ended; `apart`: those at boards that were cut off. */
+/** Reads of boards, and how they ended; `apart`: those on the minority side of a partition. */
 interface Numbers {
   readonly looks: number;
   readonly answered: number;
@@ -21,276 +21,270 @@ export const says: SystemWords<Numbers> = {
   en: {
     name: 'Station boards',
     means:
-      'Five boards, one cable. When it is cut, the boards in the north can wait or guess; no rule lets them know.',
+      'Five boards along one cable, each with a replica: a copy of the data. In a network partition the north can refuse (CP) or risk a stale read (AP). No mode lets it know the new time.',
     gallery: {
-      about: 'What should a board show when it can’t ask?',
-      why: 'No answer is better than the wrong platform.',
+      about: 'In a network partition, should a board refuse or risk a stale read?',
+      why: 'It refuses rather than be wrong: no answer is better than the wrong platform.',
       tries: {
         wait: {
-          title: 'Cut the line, and look up at Borivali',
-          see: 'Borivali can’t ask most of the others now.',
-          turns: ['Kabir looked up at Borivali, and was told nothing.'],
+          title: 'CP: cut the line, and look up at Borivali',
+          see: 'Borivali’s replica cannot reach a majority.',
+          turns: ['Kabir’s read at Borivali was refused: consistent, but unavailable.'],
         },
         guess: {
-          title: 'Let the boards guess',
-          see: 'Borivali goes on showing the last it heard.',
-          turns: ['Kabir was answered at once: the last that Borivali heard.'],
+          title: 'AP: let every board answer',
+          see: 'Borivali goes on showing the last value it heard.',
+          turns: ['Kabir was answered at once, with an old value: a stale read.'],
         },
         'say-how-old': {
-          title: 'Let them say how old it is',
-          see: 'Borivali shows the last it heard, and how old that may be.',
+          title: 'Bounded staleness: at most 10 s old',
+          see: 'Borivali also shows how old its value may be.',
           turns: [
-            'Kabir was told how old it may be, too.',
-            'After 10 seconds all boards wait, the south too: the other side may have news.',
+            'Kabir got an answer, and how stale it may be.',
+            'Past 10 s every replica refuses, in the south too: the other side may have written.',
           ],
           came: (n) =>
-            `Of ${count(n.apart)} looks where the line was cut off, ${count(n.apart - n.silent)} were told how old the answer may be. ${count(n.silent)} were told nothing: it was too old.`,
+            `Of ${count(n.apart)} reads on the minority side, ${count(n.apart - n.silent)} were answered with their age. ${count(n.silent)} were refused: past the staleness bound.`,
         },
         control: {
-          title: 'Cut off the control room instead',
-          see: 'From Dadar on all boards agree, but no new time gets through.',
-          turns: ['Kabir was answered at once, with old news.'],
+          title: 'CP: cut off the control room instead',
+          see: 'The majority, from Dadar on, gets no new time.',
+          turns: ['Kabir got old news, yet no stale read: no newer write was committed.'],
           came: (n) =>
-            `The control room announced a new time ${plural(n.announced, 'time', 'times')}; ${n.arrived === 0 ? 'none' : count(n.arrived)} got through. From Dadar on all boards agreed, on old news.`,
+            `The control room tried ${plural(n.announced, 'write', 'writes')}; ${n.arrived === 0 ? 'none' : count(n.arrived)} got through. From Dadar on the boards stayed consistent, on old news.`,
         },
       },
       end: (n) => {
-        if (n.apart === 0) return 'So far nobody has looked up where the line was cut off.';
+        if (n.apart === 0) return 'So far nobody has read a board that was cut off.';
         if (n.silent === n.apart)
-          return `The boards waited: ${plural(n.apart, 'time', 'times')} somebody looked up where the line was cut off, and was told nothing.`;
+          return `The minority side was unavailable: ${plural(n.apart, 'read', 'reads')} refused, none answered.`;
         if (n.silent === 0)
-          return `The boards guessed: of ${count(n.apart)} looks where the line was cut off all were answered, and ${count(n.wrong)} of them wrongly.`;
-        return `Of ${count(n.apart)} looks where the line was cut off, ${count(n.silent)} were told nothing and ${count(n.wrong)} something wrong.`;
+          return `The minority side stayed available: ${plural(n.apart, 'read', 'reads')} answered, ${count(n.wrong)} of them stale.`;
+        return `Reads on the minority side: ${count(n.apart)}. Refused: ${count(n.silent)}. Stale: ${count(n.wrong)}.`;
       },
       beside: [
         {
-          episode: 'Consistency: every train comes exactly on time.',
+          episode: '“Consistency: everyone sees the same data at the same time.”',
           run: (n) =>
-            `One story on all boards, even of a late train. Out of date: ${count(n.old)} of ${count(n.answered)} answers.`,
+            `Not quite. Linearizable: once anyone has read a value, nobody reads an older one. Stale reads: ${count(n.old)} of ${count(n.answered)}.`,
         },
         {
-          episode: 'Availability: some train always runs.',
+          episode: '“Availability: some part of the system is always up.”',
           run: (n) =>
-            `Every board answers whoever looks up. Answered: ${count(n.answered)} of ${count(n.looks)} looks.`,
+            `CAP asks for more: every working replica answers. Reads answered: ${count(n.answered)} of ${count(n.looks)}.`,
         },
         {
-          episode: 'Partition: the signal system fails.',
+          episode: '“A partition is a machine that fails.”',
           run: (n) =>
-            `Boards that can’t hear each other. So far: ${duration(n.lasted)}. A failed signal is a fault at one place.`,
+            `No: the replicas are up, but cannot reach each other. Partitioned so far: ${duration(n.lasted)}.`,
         },
       ],
     },
     claims: {
-      'whole-cp-answered': 'Boards that agree: every look is answered while the line is whole',
-      'whole-cp-behind': 'Boards that agree: looks that were out of date while the line is whole',
-      'whole-ap-answered': 'Boards that guess: every look is answered while the line is whole',
-      'whole-ap-slowest': 'Boards that guess: the slowest answer',
-      'whole-ap-behind': 'Boards that guess: looks that were out of date while the line is whole',
-      'cut-cp-north-asked': 'Looks in the north while it is cut off',
-      'cut-cp-north-answered': 'Boards that agree: of these, answered',
-      'cut-cp-south-answered': 'Boards that agree: looks answered in the south meanwhile',
-      'cut-ap-north-answered': 'Boards that guess: looks answered in the north while it is cut off',
-      'cut-ap-north-behind': 'Boards that guess: of these, out of date',
-      'cut-ap-north-oldest': 'Boards that guess: for how long the worst of them had been',
-      'dark-north-answered':
-        'Boards that say how old: looks answered in the north while it is cut off',
-      'dark-north-oldest': 'Boards that say how old: the oldest answer, by their own account',
-      'dark-older-than-told': 'Boards that say how old: answers older than they said',
+      'whole-cp-answered': 'CP, no partition: reads answered',
+      'whole-cp-behind': 'CP, no partition: stale reads',
+      'whole-ap-answered': 'AP, no partition: reads answered',
+      'whole-ap-slowest': 'AP, no partition: the highest read latency',
+      'whole-ap-behind': 'AP, no partition: stale reads',
+      'cut-cp-north-asked': 'Reads in the north during the partition',
+      'cut-cp-north-answered': 'CP: of these, answered',
+      'cut-cp-south-answered': 'CP: reads answered in the south meanwhile',
+      'cut-ap-north-answered': 'AP: reads answered in the north during the partition',
+      'cut-ap-north-behind': 'AP: of these, stale reads',
+      'cut-ap-north-oldest': 'AP: for how long the worst of them had been stale',
+      'dark-north-answered': 'Bounded staleness: reads answered in the north during the partition',
+      'dark-north-oldest': 'Bounded staleness: the highest age that a replica reported',
+      'dark-older-than-told': 'Bounded staleness: answers older than reported',
       'platform-ap-taken':
-        'Boards that guess: of “platform 4” in the south and “platform 6” in the north, how many were taken',
-      'platform-ap-six': 'Boards that guess: boards that say 6 a second after the repair',
+        'AP: of “platform 4” in the south and “platform 6” in the north, writes accepted',
+      'platform-ap-six': 'AP, last write wins: replicas that say 6 a second after the repair',
       'platform-ap-lost':
-        'Boards that guess: announcements of platform 4 that were confirmed, then lost',
-      'platform-cp-refused': 'Boards that agree: announcements of a platform that were refused',
-      'platform-cp-four': 'Boards that agree: boards that say 4 a second after the repair',
+        'AP, last write wins: writes of platform 4 that were acknowledged, then lost',
+      'platform-cp-refused': 'CP: writes of a platform that were refused',
+      'platform-cp-four': 'CP: replicas that say 4 a second after the repair',
       'control-cp-answered':
-        'The control room is cut off, boards that agree: looks answered from Dadar on, after the first second',
-      'control-cp-behind':
-        'The control room is cut off, boards that agree: looks there that were out of date',
-      'control-cp-announced':
-        'The control room is cut off, boards that agree: announcements that got through',
+        'CP, the control room cut off: reads answered from Dadar on, after the first second',
+      'control-cp-behind': 'CP, the control room cut off: stale reads there',
+      'control-cp-announced': 'CP, the control room cut off: its writes that were committed',
     },
   },
   'hi-Latn': {
     name: 'Station boards',
     means:
-      'Paanch boards, ek cable. Cable kate toh north ke boards ruk sakte hain ya andaaza laga sakte hain; sahi time kisi bhi rule se pata nahi chalega.',
+      'Ek cable par paanch boards, har ek ka apna replica, yaani data ki ek copy. Agar network partition ho, toh north ya toh mana karega (CP), ya purani value dega: stale read (AP). Naya time kisi bhi mode mein pata nahi chalega.',
     gallery: {
-      about: 'Board kisi se pooch na paye, toh kya dikhaye?',
-      why: 'Galat platform batane se jawab na dena behtar hai.',
+      about: 'Network partition mein board mana kare, ya stale read ka risk le?',
+      why: 'Sahi jawab, warna mana: galat platform batane se jawab na dena behtar hai.',
       tries: {
         wait: {
-          title: 'Line kaatiye, aur Borivali ka board dekhiye',
-          see: 'Borivali ab zyadatar boards se pooch nahi sakta.',
-          turns: ['Kabir ne Borivali ka board dekha, par koi jawab nahi mila.'],
+          title: 'CP: line kaatiye, aur Borivali ka board dekhiye',
+          see: 'Borivali ka replica majority tak nahi pahunch sakta.',
+          turns: ['Borivali mein Kabir ka read mana hua: consistency bachi, availability tooti.'],
         },
         guess: {
-          title: 'Boards ko andaaza lagane dijiye',
-          see: 'Borivali wahi dikhata rehta hai jo usne aakhri baar suna tha.',
-          turns: ['Kabir ko turant jawab mila: Borivali ne jo aakhri baar suna tha, wahi.'],
+          title: 'AP: har board ko jawab dene dijiye',
+          see: 'Borivali wahi value dikhata hai jo usko aakhri baar mili thi.',
+          turns: ['Kabir ko turant jawab mila, par value purani thi: yeh stale read hai.'],
         },
         'say-how-old': {
-          title: 'Boards ko batane dijiye ki khabar kitni purani hai',
-          see: 'Borivali aakhri khabar dikhata hai, aur yeh bhi ki woh kitni purani ho sakti hai.',
+          title: 'Bounded staleness: 10 s se purana nahi',
+          see: 'Borivali yeh bhi batata hai ki value kitni purani ho sakti hai.',
           turns: [
-            'Kabir ko yeh bhi pata chala ki khabar kitni purani ho sakti hai.',
-            '10 second baad sab boards ruke hain, south ke bhi: doosri taraf kuch naya ho sakta hai.',
+            'Kabir ko jawab mila, aur yeh bhi ki woh kitna stale ho sakta hai.',
+            '10 s baad har replica mana karta hai, south mein bhi: shayad udhar write hua ho.',
           ],
           came: (n) =>
-            `Kati hui line par ${count(n.apart)} baar poocha gaya. Jawab mila, aur yeh bhi ki kitna purana ho sakta hai: ${count(n.apart - n.silent)}. Khabar zyada purani thi, jawab nahi mila: ${count(n.silent)}.`,
+            `Kati hui taraf ${count(n.apart)} reads hue. ${count(n.apart - n.silent)} ka jawab staleness ke saath mila. ${count(n.silent)} mana hue, kyunki value zyada purani thi.`,
         },
         control: {
-          title: 'Iski jagah control room ko alag kijiye',
-          see: 'Dadar se aage sab boards ek jaise hain, par naya time pahunchta nahi.',
-          turns: ['Kabir ko turant jawab mila, par khabar purani hai.'],
+          title: 'CP: is baar control room ko alag kijiye',
+          see: 'Majority Dadar se aage hai, par wahan naya time nahi pahunchta.',
+          turns: [
+            'Kabir ko purani khabar mili, par stale read nahi: naya write commit hi nahi hua.',
+          ],
           came: (n) =>
-            `Control room ne ${count(n.announced)} baar naya time announce kiya; pahuncha: ${count(n.arrived)}. Dadar se aage sab boards ek jaise rahe, par khabar purani.`,
+            `Control room ne ${count(n.announced)} baar naya time bheja; commit hue writes: ${count(n.arrived)}. Dadar se aage boards consistent rahe, par khabar purani thi.`,
         },
       },
       end: (n) => {
-        if (n.apart === 0) return 'Abhi tak kisi kate hue board se kuch poocha nahi gaya.';
+        if (n.apart === 0) return 'Abhi tak kisi kate hue board par read nahi hua.';
         if (n.silent === n.apart)
-          return `Boards ruke rahe: kati hui line par ${count(n.apart)} baar board dekha gaya, par ek baar bhi jawab nahi mila.`;
+          return `Kati hui taraf availability tooti: ${count(n.apart)} baar read hua, ek baar bhi jawab nahi mila.`;
         if (n.silent === 0)
-          return `Boards ne andaaza lagaya: kati hui line par ${count(n.apart)} baar poocha gaya, jawab har baar mila, galat jawab: ${count(n.wrong)}.`;
-        return `Kati hui line par ${count(n.apart)} baar poocha gaya. Koi jawab nahi: ${count(n.silent)}. Galat jawab: ${count(n.wrong)}.`;
+          return `Kati hui taraf availability bani rahi: ${count(n.apart)} baar read hua, har baar jawab mila. Stale reads: ${count(n.wrong)}.`;
+        return `Kati hui taraf ${count(n.apart)} baar read hua. Mana hue: ${count(n.silent)}. Stale reads: ${count(n.wrong)}.`;
       },
       beside: [
         {
-          episode: 'Consistency: har train bilkul time par aaye.',
+          episode: '“Consistency: sabko ek hi time par ek hi data dikhta hai.”',
           run: (n) =>
-            `Sab boards par ek hi baat, chahe train late ho. Purane jawab: ${count(n.answered)} mein se ${count(n.old)}.`,
+            `Poora sach nahi. Linearizable: kisi ne ek value padh li, toh phir kisi ko usse purani nahi milti. Stale reads: ${count(n.answered)} mein se ${count(n.old)}.`,
         },
         {
-          episode: 'Availability: koi na koi train chalti rahe.',
+          episode: '“Availability: system ka koi na koi hissa chalta rahe.”',
           run: (n) =>
-            `Jo bhi dekhe, board jawab de. Jawab mile: ${count(n.looks)} mein se ${count(n.answered)}.`,
+            `CAP isse zyada maangta hai: har chalu replica jawab de. ${count(n.looks)} reads mein se ${count(n.answered)} ka jawab mila.`,
         },
         {
-          episode: 'Partition: signal system fail ho jaye.',
+          episode: '“Partition yaani koi machine band ho gayi.”',
           run: (n) =>
-            `Boards ek-doosre ko sun na payein. Ab tak: ${duration(n.lasted)}. Signal fail hona ek jagah ki gadbadi hai.`,
+            `Nahi: replicas chalu hain, par ek-doosre tak pahunch nahi paate. Ab tak partition: ${duration(n.lasted)}.`,
         },
       ],
     },
     claims: {
-      'whole-cp-answered': 'Ek jaise boards: line poori ho toh har sawaal ka jawab',
-      'whole-cp-behind': 'Ek jaise boards: line poori ho tab purane jawab',
-      'whole-ap-answered': 'Andaaze wale boards: line poori ho toh har sawaal ka jawab',
-      'whole-ap-slowest': 'Andaaze wale boards: sabse dheema jawab',
-      'whole-ap-behind': 'Andaaze wale boards: line poori ho tab purane jawab',
-      'cut-cp-north-asked': 'North baaki se alag hai, tab wahan ke sawaal',
-      'cut-cp-north-answered': 'Ek jaise boards: unmein se kitnon ka jawab mila',
-      'cut-cp-south-answered': 'Ek jaise boards: us time south mein mile jawab',
-      'cut-ap-north-answered': 'Andaaze wale boards: north alag hai, tab wahan mile jawab',
-      'cut-ap-north-behind': 'Andaaze wale boards: unmein se purane',
-      'cut-ap-north-oldest': 'Andaaze wale boards: sabse purana kitna purana tha',
+      'whole-cp-answered': 'CP, bina partition: reads jinka jawab mila',
+      'whole-cp-behind': 'CP, bina partition: stale reads',
+      'whole-ap-answered': 'AP, bina partition: reads jinka jawab mila',
+      'whole-ap-slowest': 'AP, bina partition: read ki sabse zyada latency',
+      'whole-ap-behind': 'AP, bina partition: stale reads',
+      'cut-cp-north-asked': 'Partition ke dauran north ke reads',
+      'cut-cp-north-answered': 'CP: unmein se kitnon ka jawab mila',
+      'cut-cp-south-answered': 'CP: us dauran south ke reads jinka jawab mila',
+      'cut-ap-north-answered': 'AP: partition ke dauran north ke reads jinka jawab mila',
+      'cut-ap-north-behind': 'AP: unmein se stale reads',
+      'cut-ap-north-oldest': 'AP: sabse purana jawab kitni der se stale tha',
       'dark-north-answered':
-        'Kitna purana, yeh bhi batane wale boards: north alag hai, tab wahan mile jawab',
-      'dark-north-oldest':
-        'Kitna purana, yeh bhi batane wale boards: sabse purana jawab, unke apne hisaab se',
-      'dark-older-than-told':
-        'Kitna purana, yeh bhi batane wale boards: jitna bataya, usse zyada purane jawab',
+        'Bounded staleness: partition ke dauran north ke reads jinka jawab mila',
+      'dark-north-oldest': 'Bounded staleness: replica ke apne hisaab se sabse purana jawab',
+      'dark-older-than-told': 'Bounded staleness: jawab jo bataye gaye time se zyada purane nikle',
       'platform-ap-taken':
-        'Andaaze wale boards: south mein “platform 4” aur north mein “platform 6”, dono mein se kitne maane gaye',
-      'platform-ap-six': 'Andaaze wale boards: repair ke ek second baad kitne boards par 6 hai',
-      'platform-ap-lost':
-        'Andaaze wale boards: platform 4 ke announcements jo confirm hue, phir kho gaye',
-      'platform-cp-refused': 'Ek jaise boards: platform ke kitne announcements mana hue',
-      'platform-cp-four': 'Ek jaise boards: repair ke ek second baad kitne boards par 4 hai',
+        'AP: south mein “platform 4” aur north mein “platform 6”, inmein se kitne writes maane gaye',
+      'platform-ap-six': 'AP, last write wins: repair ke ek second baad kitne replicas par 6 hai',
+      'platform-ap-lost': 'AP, last write wins: platform 4 ke writes jo confirm hue, phir kho gaye',
+      'platform-cp-refused': 'CP: platform ke kitne writes mana hue',
+      'platform-cp-four': 'CP: repair ke ek second baad kitne replicas par 4 hai',
       'control-cp-answered':
-        'Control room alag hai, ek jaise boards: pehle second ke baad Dadar se aage mile jawab',
-      'control-cp-behind': 'Control room alag hai, ek jaise boards: wahan ke purane jawab',
-      'control-cp-announced':
-        'Control room alag hai, ek jaise boards: kitne announcements pahunche',
+        'CP, control room alag: pehle second ke baad Dadar se aage ke reads jinka jawab mila',
+      'control-cp-behind': 'CP, control room alag: wahan ke stale reads',
+      'control-cp-announced': 'CP, control room alag: uske kitne writes commit hue',
     },
   },
   hi: {
     name: 'स्टेशन के बोर्ड',
     means:
-      'पाँच बोर्ड, एक केबल। केबल कटे तो नॉर्थ के बोर्ड रुक सकते हैं या अंदाज़ा लगा सकते हैं; सही समय किसी भी नियम से पता नहीं चलेगा।',
+      'एक केबल पर पाँच बोर्ड, हर एक का अपना replica, यानी डेटा की एक कॉपी। अगर network partition हो (नेटवर्क कटे), तो नॉर्थ या तो मना करेगा (CP), या पुरानी वैल्यू देगा: stale read (AP)। नया समय किसी भी mode में पता नहीं चलेगा।',
     gallery: {
-      about: 'बोर्ड किसी से पूछ न पाए, तो क्या दिखाए?',
-      why: 'ग़लत प्लेटफ़ॉर्म बताने से जवाब न देना बेहतर है।',
+      about: 'Network partition में बोर्ड मना करे, या stale read का जोखिम ले?',
+      why: 'सही जवाब, वरना मना: ग़लत प्लेटफ़ॉर्म बताने से जवाब न देना बेहतर है।',
       tries: {
         wait: {
-          title: 'लाइन काटिए, और बोरीवली का बोर्ड देखिए',
-          see: 'बोरीवली अब ज़्यादातर बोर्डों से पूछ नहीं सकता।',
-          turns: ['कबीर ने बोरीवली का बोर्ड देखा, पर कोई जवाब नहीं मिला।'],
+          title: 'CP: लाइन काटिए, और बोरीवली का बोर्ड देखिए',
+          see: 'बोरीवली का replica मेजॉरिटी तक नहीं पहुँच सकता।',
+          turns: ['बोरीवली में कबीर का read मना हुआ: consistency बची, availability टूटी।'],
         },
         guess: {
-          title: 'बोर्डों को अंदाज़ा लगाने दीजिए',
-          see: 'बोरीवली वही दिखाता रहता है जो उसने आख़िरी बार सुना था।',
-          turns: ['कबीर को तुरंत जवाब मिला: बोरीवली ने जो आख़िरी बार सुना था, वही।'],
+          title: 'AP: हर बोर्ड को जवाब देने दीजिए',
+          see: 'बोरीवली वही वैल्यू दिखाता है जो उसे आख़िरी बार मिली थी।',
+          turns: ['कबीर को तुरंत जवाब मिला, पर वैल्यू पुरानी थी: यह stale read है।'],
         },
         'say-how-old': {
-          title: 'बोर्डों को बताने दीजिए कि ख़बर कितनी पुरानी है',
-          see: 'बोरीवली आख़िरी ख़बर दिखाता है, और यह भी कि वह कितनी पुरानी हो सकती है।',
+          title: 'Bounded staleness: 10 सेकंड से पुराना नहीं',
+          see: 'बोरीवली यह भी बताता है कि वैल्यू कितनी पुरानी हो सकती है।',
           turns: [
-            'कबीर को यह भी पता चला कि ख़बर कितनी पुरानी हो सकती है।',
-            '10 सेकंड बाद सब बोर्ड रुके हैं, साउथ के भी: दूसरी तरफ़ कुछ नया हो सकता है।',
+            'कबीर को जवाब मिला, और यह भी कि वह कितना stale हो सकता है।',
+            '10 सेकंड बाद हर replica मना करता है, साउथ में भी: शायद उधर write हुआ हो।',
           ],
           came: (n) =>
-            `कटी हुई लाइन पर ${count(n.apart)} बार पूछा गया। जवाब मिला, और यह भी कि कितना पुराना हो सकता है: ${count(n.apart - n.silent)}। ख़बर ज़्यादा पुरानी थी, जवाब नहीं मिला: ${count(n.silent)}।`,
+            `कटी हुई तरफ़ ${count(n.apart)} read हुए। ${count(n.apart - n.silent)} का जवाब staleness के साथ मिला। ${count(n.silent)} मना हुए, क्योंकि वैल्यू ज़्यादा पुरानी थी।`,
         },
         control: {
-          title: 'इसकी जगह कंट्रोल रूम को अलग कीजिए',
-          see: 'दादर से आगे सब बोर्ड एक जैसे हैं, पर नया समय पहुँचता नहीं।',
-          turns: ['कबीर को तुरंत जवाब मिला, पर ख़बर पुरानी है।'],
+          title: 'CP: इस बार कंट्रोल रूम को अलग कीजिए',
+          see: 'मेजॉरिटी दादर से आगे है, पर वहाँ नया समय नहीं पहुँचता।',
+          turns: ['कबीर को पुरानी ख़बर मिली, पर stale read नहीं: नया write commit ही नहीं हुआ।'],
           came: (n) =>
-            `कंट्रोल रूम ने ${count(n.announced)} बार नया समय बताया; पहुँचा: ${count(n.arrived)}। दादर से आगे सब बोर्ड एक जैसे रहे, पर ख़बर पुरानी।`,
+            `कंट्रोल रूम ने ${count(n.announced)} बार नया समय भेजा; commit हुए write: ${count(n.arrived)}। दादर से आगे बोर्ड consistent रहे, पर ख़बर पुरानी थी।`,
         },
       },
       end: (n) => {
-        if (n.apart === 0) return 'अभी तक किसी कटे हुए बोर्ड से कुछ पूछा नहीं गया।';
+        if (n.apart === 0) return 'अभी तक किसी कटे हुए बोर्ड पर read नहीं हुआ।';
         if (n.silent === n.apart)
-          return `बोर्ड रुके रहे: कटी हुई लाइन पर ${count(n.apart)} बार बोर्ड देखा गया, पर एक बार भी जवाब नहीं मिला।`;
+          return `कटी हुई तरफ़ availability टूटी: ${count(n.apart)} बार read हुआ, एक बार भी जवाब नहीं मिला।`;
         if (n.silent === 0)
-          return `बोर्डों ने अंदाज़ा लगाया: कटी हुई लाइन पर ${count(n.apart)} बार पूछा गया, जवाब हर बार मिला, ग़लत जवाब: ${count(n.wrong)}।`;
-        return `कटी हुई लाइन पर ${count(n.apart)} बार पूछा गया। कोई जवाब नहीं: ${count(n.silent)}। ग़लत जवाब: ${count(n.wrong)}।`;
+          return `कटी हुई तरफ़ availability बनी रही: ${count(n.apart)} बार read हुआ, हर बार जवाब मिला। Stale reads: ${count(n.wrong)}।`;
+        return `कटी हुई तरफ़ ${count(n.apart)} बार read हुआ। मना हुए: ${count(n.silent)}। Stale reads: ${count(n.wrong)}।`;
       },
       beside: [
         {
-          episode: 'कंसिस्टेंसी: हर ट्रेन ठीक समय पर आए।',
+          episode: '“Consistency: सबको एक ही समय पर एक ही डेटा दिखता है।”',
           run: (n) =>
-            `सब बोर्डों पर एक ही बात, चाहे ट्रेन लेट हो। पुराने जवाब: ${count(n.answered)} में से ${count(n.old)}।`,
+            `पूरा सच नहीं। Linearizable: किसी ने एक वैल्यू पढ़ ली, तो फिर किसी को उससे पुरानी नहीं मिलती। Stale reads: ${count(n.answered)} में से ${count(n.old)}।`,
         },
         {
-          episode: 'अवेलेबिलिटी: कोई न कोई ट्रेन चलती रहे।',
+          episode: '“Availability: सिस्टम का कोई न कोई हिस्सा चलता रहे।”',
           run: (n) =>
-            `जो भी देखे, बोर्ड जवाब दे। जवाब मिले: ${count(n.looks)} में से ${count(n.answered)}।`,
+            `CAP इससे ज़्यादा माँगता है: हर चालू replica जवाब दे। ${count(n.looks)} read में से ${count(n.answered)} का जवाब मिला।`,
         },
         {
-          episode: 'पार्टिशन: सिग्नल सिस्टम फ़ेल हो जाए।',
+          episode: '“Partition यानी कोई मशीन बंद हो गई।”',
           run: (n) =>
-            `बोर्ड एक-दूसरे को सुन न पाएँ। अब तक: ${duration(n.lasted)}। सिग्नल फ़ेल होना एक जगह की गड़बड़ी है।`,
+            `नहीं: replica चालू हैं, पर एक-दूसरे तक पहुँच नहीं पाते। अब तक partition: ${duration(n.lasted)}।`,
         },
       ],
     },
     claims: {
-      'whole-cp-answered': 'एक जैसे बोर्ड: लाइन पूरी हो तो हर सवाल का जवाब',
-      'whole-cp-behind': 'एक जैसे बोर्ड: लाइन पूरी हो तब पुराने जवाब',
-      'whole-ap-answered': 'अंदाज़े वाले बोर्ड: लाइन पूरी हो तो हर सवाल का जवाब',
-      'whole-ap-slowest': 'अंदाज़े वाले बोर्ड: सबसे धीमा जवाब',
-      'whole-ap-behind': 'अंदाज़े वाले बोर्ड: लाइन पूरी हो तब पुराने जवाब',
-      'cut-cp-north-asked': 'नॉर्थ बाक़ी से अलग है, तब वहाँ के सवाल',
-      'cut-cp-north-answered': 'एक जैसे बोर्ड: उनमें से कितनों का जवाब मिला',
-      'cut-cp-south-answered': 'एक जैसे बोर्ड: उस समय साउथ में मिले जवाब',
-      'cut-ap-north-answered': 'अंदाज़े वाले बोर्ड: नॉर्थ अलग है, तब वहाँ मिले जवाब',
-      'cut-ap-north-behind': 'अंदाज़े वाले बोर्ड: उनमें से पुराने',
-      'cut-ap-north-oldest': 'अंदाज़े वाले बोर्ड: सबसे पुराना कितना पुराना था',
-      'dark-north-answered': 'कितना पुराना, यह भी बताने वाले बोर्ड: नॉर्थ अलग है, तब वहाँ मिले जवाब',
-      'dark-north-oldest': 'कितना पुराना, यह भी बताने वाले बोर्ड: सबसे पुराना जवाब, उनके अपने हिसाब से',
-      'dark-older-than-told': 'कितना पुराना, यह भी बताने वाले बोर्ड: जितना बताया, उससे ज़्यादा पुराने जवाब',
-      'platform-ap-taken':
-        'अंदाज़े वाले बोर्ड: साउथ में “प्लेटफ़ॉर्म 4” और नॉर्थ में “प्लेटफ़ॉर्म 6”, दोनों में से कितने माने गए',
-      'platform-ap-six': 'अंदाज़े वाले बोर्ड: रिपेयर के एक सेकंड बाद कितने बोर्ड पर 6 है',
-      'platform-ap-lost': 'अंदाज़े वाले बोर्ड: प्लेटफ़ॉर्म 4 की घोषणाएँ जो कन्फ़र्म हुईं, फिर खो गईं',
-      'platform-cp-refused': 'एक जैसे बोर्ड: प्लेटफ़ॉर्म की कितनी घोषणाएँ मना हुईं',
-      'platform-cp-four': 'एक जैसे बोर्ड: रिपेयर के एक सेकंड बाद कितने बोर्ड पर 4 है',
-      'control-cp-answered': 'कंट्रोल रूम अलग है, एक जैसे बोर्ड: पहले सेकंड के बाद दादर से आगे मिले जवाब',
-      'control-cp-behind': 'कंट्रोल रूम अलग है, एक जैसे बोर्ड: वहाँ के पुराने जवाब',
-      'control-cp-announced': 'कंट्रोल रूम अलग है, एक जैसे बोर्ड: कितनी घोषणाएँ पहुँचीं',
+      'whole-cp-answered': 'CP, बिना partition: read जिनका जवाब मिला',
+      'whole-cp-behind': 'CP, बिना partition: stale reads',
+      'whole-ap-answered': 'AP, बिना partition: read जिनका जवाब मिला',
+      'whole-ap-slowest': 'AP, बिना partition: read की सबसे ज़्यादा latency',
+      'whole-ap-behind': 'AP, बिना partition: stale reads',
+      'cut-cp-north-asked': 'Partition के दौरान नॉर्थ के read',
+      'cut-cp-north-answered': 'CP: उनमें से कितनों का जवाब मिला',
+      'cut-cp-south-answered': 'CP: उस दौरान साउथ के read जिनका जवाब मिला',
+      'cut-ap-north-answered': 'AP: partition के दौरान नॉर्थ के read जिनका जवाब मिला',
+      'cut-ap-north-behind': 'AP: उनमें से stale reads',
+      'cut-ap-north-oldest': 'AP: सबसे पुराना जवाब कितनी देर से stale था',
+      'dark-north-answered': 'Bounded staleness: partition के दौरान नॉर्थ के read जिनका जवाब मिला',
+      'dark-north-oldest': 'Bounded staleness: replica के अपने हिसाब से सबसे पुराना जवाब',
+      'dark-older-than-told': 'Bounded staleness: जवाब जो बताए गए समय से ज़्यादा पुराने निकले',
+      'platform-ap-taken': 'AP: साउथ में “प्लेटफ़ॉर्म 4” और नॉर्थ में “प्लेटफ़ॉर्म 6”, इनमें से कितने write माने गए',
+      'platform-ap-six': 'AP, last write wins: रिपेयर के एक सेकंड बाद कितने replica पर 6 है',
+      'platform-ap-lost': 'AP, last write wins: प्लेटफ़ॉर्म 4 के write जो कन्फ़र्म हुए, फिर खो गए',
+      'platform-cp-refused': 'CP: प्लेटफ़ॉर्म के कितने write मना हुए',
+      'platform-cp-four': 'CP: रिपेयर के एक सेकंड बाद कितने replica पर 4 है',
+      'control-cp-answered': 'CP, कंट्रोल रूम अलग: पहले सेकंड के बाद दादर से आगे के read जिनका जवाब मिला',
+      'control-cp-behind': 'CP, कंट्रोल रूम अलग: वहाँ के stale reads',
+      'control-cp-announced': 'CP, कंट्रोल रूम अलग: उसके कितने write commit हुए',
     },
   },
 };

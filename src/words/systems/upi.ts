@@ -34,7 +34,7 @@ const books =
 
 export const BOOKS = {
   en: books(
-    'No rupee was made or lost.',
+    'No rupee was created or lost.',
     (sum) => `${sum} came from nowhere.`,
     (sum) => `${sum} is gone.`,
   ),
@@ -55,123 +55,126 @@ export const millis = (n: Numbers): string => (n.medianMs > 0 ? duration(n.media
 
 const hasEn = (n: Numbers): string => `Meera has ${sum(n.meera)}, Divya ${sum(n.divya)}.`;
 const hasHiLatn = (n: Numbers): string =>
-  `Meera ke paas ${sum(n.meera)}, Divya ke paas ${sum(n.divya)}.`;
-const hasHi = (n: Numbers): string => `मीरा के पास ${sum(n.meera)}, दिव्या के पास ${sum(n.divya)}।`;
+  `Meera ke paas ${sum(n.meera)}, Divya ke paas ${sum(n.divya)} hain.`;
+const hasHi = (n: Numbers): string => `मीरा के पास ${sum(n.meera)}, दिव्या के पास ${sum(n.divya)} हैं।`;
 
 export const says: SystemWords<Numbers> = {
   en: {
     name: 'UPI: why Pending?',
     means:
-      'Meera’s bank takes the money, Divya’s bank gives it, and the switch between them, on three machines, remembers how far it came. What if one of them falls silent halfway? A simplified model, not affiliated with NPCI or any bank.',
+      'Meera’s bank debits, Divya’s bank credits, and the switch between them logs each step. After a timeout this model never guesses the outcome; NPCI does report some merchant payments as deemed accepted. Three replicas and a Raft majority for each service are our choice. A simplified model, not affiliated with NPCI or any bank.',
     gallery: {
-      about: 'One payment, two banks and a switch. What if a bank falls silent halfway?',
-      why: 'Money is never guessed: where nobody knows, the phone says Pending.',
+      about: 'One payment, two banks and a switch. What if a bank times out halfway?',
+      why: 'This model never guesses: while the outcome is unknown, the phone says Pending.',
       tries: {
         way: {
           title: 'Follow one payment',
-          see: 'Meera’s bank takes ₹300, then Divya’s gives it.',
-          turns: ['Both banks said yes. Only now does the phone say Paid.'],
+          see: 'Meera’s bank debits ₹300, then Divya’s credits it.',
+          turns: ['Both banks have confirmed. Only now does the phone say Paid.'],
           came: (n) => `It took ${duration(n.took)}. ${hasEn(n)}`,
         },
         pending: {
           title: 'Pay Divya while her bank is cut off',
-          see: 'The money is taken, and then there is silence.',
+          see: 'The debit succeeds, and the credit times out.',
           turns: [
-            'Pending: taken from Meera, and nobody knows whether Divya has it.',
-            'Repaired. The switch asks again, and then the phone does.',
+            'Pending: Meera is debited, and nobody knows whether Divya is credited.',
+            'Repaired. The switch retries with the same idempotency key.',
           ],
           came: (n) => `It ended after ${duration(n.took)}, without a second payment. ${hasEn(n)}`,
         },
         returned: {
           title: 'Divya pays while her own bank is cut off',
-          see: 'Has her bank taken the money? It does not say.',
+          see: 'Has her bank debited her? The call times out.',
           turns: [
-            'Pending. The switch wants it undone, whether it was taken or not.',
-            'Repaired. Her bank hears: undo it.',
+            'Pending. The switch asks for a reversal, whether she was debited or not.',
+            'Repaired. The reversal reaches her bank.',
           ],
           came: (n) =>
-            `The same word, another end: not paid, after ${duration(n.took)}. ${hasEn(n)}`,
+            `The same Pending, another end: not paid, after ${duration(n.took)}. ${hasEn(n)}`,
         },
         hasty: {
           title: 'Why not refund at once?',
-          see: 'Divya’s bank gives the money. Only its answer is lost.',
-          turns: ['The switch took silence for a no, and refunded Meera.'],
-          came: (n) => `${hasEn(n)} ${BOOKS.en(n)} That is why silence means Pending.`,
+          see: 'Divya’s bank credits the money. Only its reply is lost.',
+          turns: ['The injected bug: the switch took a timeout for a failure, and refunded Meera.'],
+          came: (n) => `${hasEn(n)} ${BOOKS.en(n)} That is why a timeout means Pending.`,
         },
         'two-phase': {
-          title: 'Both banks must be ready first',
-          see: 'Meera’s bank holds the money. Divya’s never says “ready”.',
-          turns: ['Nothing was given yet, so the switch can safely say no.'],
-          came: (n) => `A clear no after ${duration(n.took)}, and no Pending. ${hasEn(n)}`,
+          title: 'Two-phase commit (2PC)',
+          see: 'Meera’s bank prepares, and holds the money. Divya’s never votes.',
+          turns: ['Nothing is committed yet, so the switch can safely abort.'],
+          came: (n) => `Aborted after ${duration(n.took)}: a clear no, and no Pending. ${hasEn(n)}`,
         },
       },
       end: (n) =>
         n.asked === 0
-          ? 'Nobody has been told anything yet.'
+          ? 'No payment has been answered yet.'
           : `Payments: ${count(n.asked)}, of them Pending: ${count(n.werePending)}. ${hasEn(n)} ${BOOKS.en(n)}`,
       beside: [
         {
-          episode: 'A UPI payment takes 2.5 s.',
-          run: (n) => `${millis(n)}: there is no PIN, no app and no old core system here.`,
+          episode: '“A UPI payment takes 2.5 s.” (An assumed figure.)',
+          run: (n) =>
+            `Latency, p50: ${millis(n)}. The model has no PIN, no app and no core banking system.`,
         },
         {
-          episode: 'UPI commits in two phases, and all copies must confirm.',
+          episode: '“UPI uses two-phase commit, and all replicas must confirm.”',
           run: () =>
-            'The real flow takes, gives, and undoes; a majority of each service confirms. Two phases are here to compare.',
+            'UPI debits, then credits, and reverses on failure; 2PC is here to compare. In this model a Raft majority confirms each step: our choice, not a fact about UPI.',
         },
       ],
     },
     claims: {
-      'successor-frees': 'Two phases, the leader stops when both are ready: the money is held for',
-      'alone-holds': 'The same with a switch on one machine, back after 20 s',
-      'alone-pending': 'A switch on one machine that never returns: Pending for ever',
+      'successor-frees':
+        '2PC, the coordinator’s leader crashes once both banks are prepared: the money is held for',
+      'alone-holds': 'The same with an unreplicated coordinator, back after 20 s',
+      'alone-pending': 'An unreplicated switch that never returns: payments Pending for ever',
     },
   },
   'hi-Latn': {
     name: 'UPI: Pending kyun?',
     means:
-      'Meera ka bank paise kaatta hai, Divya ka bank jama karta hai, aur beech ka switch, teen machines par, yaad rakhta hai ki baat kahan tak pahunchi. Beech mein koi chup ho jaye toh? Yeh aasaan model hai, NPCI ya kisi bank ka nahi.',
+      'Meera ka bank debit karta hai, Divya ka bank credit, aur beech ka switch har step darj karta hai. Timeout ho, yaani jawab time par na aaye, toh yeh model nateeje ka andaaza nahi lagata; asal mein NPCI kuch merchant payments ko “deemed accepted” ginta hai. Har service ke teen replicas aur Raft ki majority hamari choice hain. Yeh aasaan model hai, NPCI ya kisi bank ka nahi.',
     gallery: {
-      about: 'Ek payment, do banks, ek switch. Beech mein ek bank chup ho jaye toh?',
-      why: 'Paise mein andaaza nahi chalta: kisi ko pata na ho, toh phone Pending dikhata hai.',
+      about: 'Ek payment, do banks, ek switch. Agar beech mein ek bank timeout ho jaye toh?',
+      why: 'Yeh model andaaza nahi lagata: agar nateeja pata na ho, toh phone Pending dikhata hai.',
       tries: {
         way: {
           title: 'Ek payment ka poora raasta',
-          see: 'Meera ka bank ₹300 kaatta hai, phir Divya ka jama karta hai.',
-          turns: ['Dono banks ne haan kaha. Ab jaakar phone par Paid aata hai.'],
-          came: (n) => `${duration(n.took)} lage. ${hasHiLatn(n)}`,
+          see: 'Meera ka bank ₹300 debit karta hai, phir Divya ka bank credit.',
+          turns: ['Dono banks ne confirm kiya. Ab jaakar phone par Paid aata hai.'],
+          came: (n) => `Payment mein ${duration(n.took)} lage. ${hasHiLatn(n)}`,
         },
         pending: {
-          title: 'Divya ke bank ki line kati ho, tab payment',
-          see: 'Paise kat gaye, aur phir sannata.',
+          title: 'Divya ka bank kata ho, tab usko paise bhejiye',
+          see: 'Debit ho gaya, par credit timeout ho jaata hai.',
           turns: [
-            'Pending: Meera ke kat gaye, Divya ko mile ya nahi, kisi ko nahi pata.',
-            'Repair ho gaya. Pehle switch phir poochta hai, phir phone.',
+            'Pending: Meera ke paise kat gaye. Divya ko mile ya nahi, kisi ko nahi pata.',
+            'Repair ho gaya. Switch usi idempotency key se retry karta hai.',
           ],
           came: (n) => `${duration(n.took)} baad faisla hua, dobara pay kiye bina. ${hasHiLatn(n)}`,
         },
         returned: {
-          title: 'Apne hi bank ki line kati ho, tab payment',
-          see: 'Bank ne paise kaate ya nahi? Woh batata nahi.',
+          title: 'Divya ka apna bank kata ho, tab uska payment',
+          see: 'Bank ne paise kaate ya nahi? Jawab nahi aata.',
           turns: [
-            'Pending. Kate hon ya nahi, switch ko sab wapas karwana hai.',
-            'Repair ho gaya. Bank tak baat pahunchi: wapas kijiye.',
+            'Pending. Paise kate hon ya nahi, switch reversal maangta hai.',
+            'Repair ho gaya. Reversal ki request bank tak pahunchti hai.',
           ],
           came: (n) =>
-            `Wahi Pending, nateeja alag: ${duration(n.took)} baad, pay nahi hua. ${hasHiLatn(n)}`,
+            `Wahi Pending, nateeja alag: ${duration(n.took)} baad pata chala ki payment nahi hua. ${hasHiLatn(n)}`,
         },
         hasty: {
           title: 'Turant refund kyun nahi?',
-          see: 'Divya ka bank paise jama karta hai. Sirf uska jawab kho jaata hai.',
-          turns: ['Jawab nahi aaya, toh switch ne “fail” maan kar Meera ko refund de diya.'],
+          see: 'Divya ka bank paise credit karta hai. Sirf uska jawab kho jaata hai.',
+          turns: ['Injected bug: switch ne timeout ko “fail” maan kar Meera ko refund de diya.'],
           came: (n) =>
-            `${hasHiLatn(n)} ${BOOKS['hi-Latn'](n)} Isiliye chuppi ka matlab Pending hai.`,
+            `${hasHiLatn(n)} ${BOOKS['hi-Latn'](n)} Isiliye timeout ka matlab Pending hai.`,
         },
         'two-phase': {
-          title: 'Pehle dono banks ready hon',
-          see: 'Meera ka bank paise hold karta hai. Divya ka “ready” nahi aata.',
-          turns: ['Abhi kuch jama nahi hua, toh switch befikr na keh sakta hai.'],
-          came: (n) => `${duration(n.took)} mein saaf na, koi Pending nahi. ${hasHiLatn(n)}`,
+          title: 'Two-phase commit (2PC)',
+          see: 'Meera ka bank paise hold karta hai. Divya ke bank ka vote nahi aata.',
+          turns: ['Abhi kuch commit nahi hua, isliye switch befikr abort kar sakta hai.'],
+          came: (n) =>
+            `${duration(n.took)} mein abort hua: saaf mana, koi Pending nahi. ${hasHiLatn(n)}`,
         },
       },
       end: (n) =>
@@ -180,65 +183,69 @@ export const says: SystemWords<Numbers> = {
           : `Payments: ${count(n.asked)}, inmein Pending: ${count(n.werePending)}. ${hasHiLatn(n)} ${BOOKS['hi-Latn'](n)}`,
       beside: [
         {
-          episode: 'Ek UPI payment mein 2.5 s lagte hain.',
-          run: (n) => `${millis(n)}: yahan na PIN hai, na app, na purana core system.`,
+          episode: '“Ek UPI payment mein 2.5 s lagte hain.” (Maana hua aankda.)',
+          run: (n) =>
+            `Latency, p50: ${millis(n)}. Model mein na PIN hai, na app, na core banking system.`,
         },
         {
-          episode: 'UPI two-phase commit karta hai, aur sab copies ka confirm chahiye.',
+          episode: '“UPI two-phase commit karta hai, aur sab replicas ki haan chahiye.”',
           run: () =>
-            'Asal mein pehle paise katte hain, phir jama hote hain ya laut aate hain; har service ki majority kaafi hai. Two-phase yahan compare karne ke liye hai.',
+            'UPI mein pehle debit hota hai, phir credit, aur fail hone par reversal; 2PC yahan compare karne ke liye hai. Is model mein har step Raft ki majority confirm karti hai: yeh hamari choice hai, UPI ka fact nahi.',
         },
       ],
     },
     claims: {
-      'successor-frees': 'Two-phase, dono ready hote hi leader band: paise itni der hold par',
-      'alone-holds': 'Wahi, par switch ek hi machine par, jo 20 s baad aati hai',
-      'alone-pending': 'Switch ek machine par, jo kabhi wapas nahi aati: hamesha Pending',
+      'successor-frees':
+        '2PC, dono banks ke prepare karte hi coordinator ka leader crash: paise kitni der hold par rahe',
+      'alone-holds': 'Wahi crash, agar coordinator ek hi machine par ho aur 20 s baad laute',
+      'alone-pending':
+        'Agar switch ek hi machine par ho aur kabhi na laute: hamesha Pending rahe payments',
     },
   },
   hi: {
     name: 'UPI: पेंडिंग क्यों?',
     means:
-      'मीरा का बैंक पैसे काटता है, दिव्या का बैंक जमा करता है, और बीच का स्विच, तीन मशीनों पर, याद रखता है कि बात कहाँ तक पहुँची। बीच में कोई चुप हो जाए तो? यह आसान मॉडल है, NPCI या किसी बैंक का नहीं।',
+      'मीरा का बैंक पैसे काटता है (डेबिट), दिव्या का बैंक जमा करता है (क्रेडिट), और बीच का स्विच हर क़दम दर्ज करता है। Timeout हो, यानी जवाब समय पर न आए, तो यह मॉडल नतीजे का अंदाज़ा नहीं लगाता; असल में NPCI कुछ मर्चेंट पेमेंट को “deemed accepted” गिनता है। हर सर्विस के तीन replica और Raft की मेजॉरिटी हमने चुने हैं। यह आसान मॉडल है, NPCI या किसी बैंक का नहीं।',
     gallery: {
-      about: 'एक पेमेंट, दो बैंक, एक स्विच। बीच में एक बैंक चुप हो जाए तो?',
-      why: 'पैसे में अंदाज़ा नहीं चलता: किसी को पता न हो, तो फ़ोन पेंडिंग दिखाता है।',
+      about: 'एक पेमेंट, दो बैंक, एक स्विच। अगर बीच में एक बैंक timeout हो जाए तो?',
+      why: 'यह मॉडल अंदाज़ा नहीं लगाता: अगर नतीजा पता न हो, तो फ़ोन पेंडिंग दिखाता है।',
       tries: {
         way: {
           title: 'एक पेमेंट का पूरा रास्ता',
-          see: 'मीरा का बैंक ₹300 काटता है, फिर दिव्या का जमा करता है।',
-          turns: ['दोनों बैंकों ने हाँ कहा। अब जाकर फ़ोन कहता है: हो गया।'],
-          came: (n) => `${duration(n.took)} लगे। ${hasHi(n)}`,
+          see: 'मीरा का बैंक ₹300 काटता है, फिर दिव्या का बैंक जमा करता है।',
+          turns: ['दोनों बैंकों ने कन्फ़र्म किया। अब जाकर फ़ोन कहता है: पेमेंट हुआ।'],
+          came: (n) => `पेमेंट में ${duration(n.took)} लगे। ${hasHi(n)}`,
         },
         pending: {
-          title: 'दिव्या के बैंक की लाइन कटी हो, तब पेमेंट',
-          see: 'पैसे कट गए, और फिर सन्नाटा।',
+          title: 'दिव्या का बैंक कटा हो, तब उसे पैसे भेजिए',
+          see: 'पैसे कट गए, पर क्रेडिट timeout हो जाता है।',
           turns: [
-            'पेंडिंग: मीरा के कट गए, दिव्या को मिले या नहीं, किसी को नहीं पता।',
-            'केबल जुड़ गई। पहले स्विच फिर पूछता है, फिर फ़ोन।',
+            'पेंडिंग: मीरा के पैसे कट गए। दिव्या को मिले या नहीं, किसी को नहीं पता।',
+            'केबल जुड़ गई। स्विच उसी idempotency key से retry करता है।',
           ],
           came: (n) => `${duration(n.took)} बाद फ़ैसला हुआ, दोबारा पेमेंट किए बिना। ${hasHi(n)}`,
         },
         returned: {
-          title: 'अपने ही बैंक की लाइन कटी हो, तब पेमेंट',
-          see: 'बैंक ने पैसे काटे या नहीं? वह बताता नहीं।',
+          title: 'दिव्या का अपना बैंक कटा हो, तब उसका पेमेंट',
+          see: 'बैंक ने पैसे काटे या नहीं? जवाब नहीं आता।',
           turns: [
-            'पेंडिंग। कटे हों या नहीं, स्विच को सब वापस करवाना है।',
-            'केबल जुड़ गई। बैंक तक बात पहुँची: वापस कीजिए।',
+            'पेंडिंग। पैसे कटे हों या नहीं, स्विच reversal (पैसे लौटाना) माँगता है।',
+            'केबल जुड़ गई। Reversal की रिक्वेस्ट बैंक तक पहुँचती है।',
           ],
-          came: (n) => `वही पेंडिंग, नतीजा अलग: ${duration(n.took)} बाद, पेमेंट नहीं हुआ। ${hasHi(n)}`,
+          came: (n) =>
+            `वही पेंडिंग, नतीजा अलग: ${duration(n.took)} बाद पता चला कि पेमेंट नहीं हुआ। ${hasHi(n)}`,
         },
         hasty: {
           title: 'तुरंत रिफ़ंड क्यों नहीं?',
           see: 'दिव्या का बैंक पैसे जमा करता है। सिर्फ़ उसका जवाब खो जाता है।',
-          turns: ['जवाब नहीं आया, तो स्विच ने “फ़ेल” मानकर मीरा को रिफ़ंड दे दिया।'],
-          came: (n) => `${hasHi(n)} ${BOOKS.hi(n)} इसीलिए चुप्पी का मतलब पेंडिंग है।`,
+          turns: ['Injected bug: स्विच ने timeout को “फ़ेल” मानकर मीरा को रिफ़ंड दे दिया।'],
+          came: (n) => `${hasHi(n)} ${BOOKS.hi(n)} इसीलिए timeout का मतलब पेंडिंग है।`,
         },
         'two-phase': {
-          title: 'पहले दोनों बैंक तैयार हों',
-          see: 'मीरा का बैंक पैसे रोक रखता है। दिव्या के बैंक से “तैयार” नहीं आता।',
-          turns: ['अभी कुछ जमा नहीं हुआ, तो स्विच बेफ़िक्र ना कह सकता है।'],
-          came: (n) => `${duration(n.took)} में साफ़ ना, कोई पेंडिंग नहीं। ${hasHi(n)}`,
+          title: 'Two-phase commit (2PC): पहले दोनों तैयार हों',
+          see: 'मीरा का बैंक पैसे रोकता है। दिव्या के बैंक का वोट नहीं आता।',
+          turns: ['अभी कुछ commit नहीं हुआ, इसलिए स्विच बेफ़िक्र abort (रद्द) कर सकता है।'],
+          came: (n) => `${duration(n.took)} में abort हुआ: साफ़ मना, कोई पेंडिंग नहीं। ${hasHi(n)}`,
         },
       },
       end: (n) =>
@@ -247,20 +254,21 @@ export const says: SystemWords<Numbers> = {
           : `पेमेंट: ${count(n.asked)}, इनमें पेंडिंग: ${count(n.werePending)}। ${hasHi(n)} ${BOOKS.hi(n)}`,
       beside: [
         {
-          episode: 'एक UPI पेमेंट में 2.5 सेकंड लगते हैं।',
-          run: (n) => `${millis(n)}: यहाँ न PIN है, न ऐप, न पुराना कोर सिस्टम।`,
+          episode: '“एक UPI पेमेंट में 2.5 सेकंड लगते हैं।” (माना हुआ आँकड़ा।)',
+          run: (n) => `Latency, p50: ${millis(n)}। मॉडल में न PIN है, न ऐप, न कोर बैंकिंग सिस्टम।`,
         },
         {
-          episode: 'UPI दो चरणों में कमिट करता है, और सब कॉपी की हाँ चाहिए।',
+          episode: '“UPI two-phase commit करता है, और सब replica की हाँ चाहिए।”',
           run: () =>
-            'असल में पहले पैसे कटते हैं, फिर जमा होते हैं या लौट आते हैं; हर सर्विस की मेजॉरिटी काफ़ी है। दो चरण यहाँ तुलना के लिए हैं।',
+            'UPI में पहले डेबिट होता है, फिर क्रेडिट, और फ़ेल होने पर reversal; 2PC यहाँ तुलना के लिए है। इस मॉडल में हर क़दम Raft की मेजॉरिटी कन्फ़र्म करती है: यह हमने चुना है, UPI का तथ्य नहीं।',
         },
       ],
     },
     claims: {
-      'successor-frees': 'दो चरण, दोनों के तैयार होते ही लीडर बंद: पैसे इतनी देर रुके',
-      'alone-holds': 'वही, पर स्विच एक ही मशीन पर, जो 20 सेकंड बाद लौटती है',
-      'alone-pending': 'स्विच एक मशीन पर, जो कभी नहीं लौटती: हमेशा पेंडिंग',
+      'successor-frees':
+        '2PC, दोनों बैंकों के prepare करते ही coordinator का leader क्रैश: पैसे कितनी देर रुके रहे',
+      'alone-holds': 'वही क्रैश, अगर coordinator एक ही मशीन पर हो और 20 सेकंड बाद लौटे',
+      'alone-pending': 'अगर स्विच एक ही मशीन पर हो और कभी न लौटे: हमेशा पेंडिंग रहे पेमेंट',
     },
   },
 };

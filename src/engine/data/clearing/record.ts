@@ -1,7 +1,7 @@
 /**
  * An account at a clearing centre, as in NEFT: orders are collected, and paid together with the next batch.
  * Each is kept by its id, so it is paid once however often it is handed in; whoever hands one in is answered
- * when its batch is settled.
+ * when its batch is settled. The balance is checked only then, whereas real NEFT debits the payer at once.
  */
 import type { Content, Json, Micros, OperationId } from '../../model.ts';
 import { fieldsOf } from '../record.ts';

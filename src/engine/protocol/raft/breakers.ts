@@ -1,6 +1,7 @@
 /**
- * Circuit breakers (Nygard, "Release It!", 2007): a service that did not answer several times running is not
- * asked for a while. closed: all is asked. open: what needs it is refused at the door, before anything has been
+ * Circuit breakers (Nygard, "Release It!", 2007): once a service has timed out several times running, new
+ * requests that need it are refused for a while; those under way still call it.
+ * closed: all is asked. open: what needs it is refused at the door, before anything has been
  * done. half-open: one wish is let in as a trial, and no other while that is under way; its answer closes the
  * breaker, silence opens it again.
  */

@@ -1,7 +1,8 @@
 /**
- * A wallet that answers in a partition up to a limit, as an episode tells Paytm's: a simplified model, not affiliated. Five cities
- * have one machine each. Beside the wallet, and cut by the same stroke, run two other ways to pay: cards, whose
- * terminals may approve small amounts offline, and NEFT, whose orders wait for the next batch.
+ * A wallet like Paytm's that answers in a partition up to a limit: a simplified model, not affiliated. Five
+ * cities have one machine each. Beside the wallet, on the same network, run two other ways to pay: cards, whose
+ * terminals may approve small amounts offline, and NEFT, whose orders wait for the next batch. Real NEFT debits
+ * the payer at once and batches only the settlement between banks; here the debit waits for the batch too.
  *
  * Cables are modelled so that no detour beats a direct one.
  */

@@ -2,8 +2,8 @@
  * Station boards on Mumbai's Western line: a board and a copy at five stations, and one cable along the
  * track, so that one cut parts the line. Nobody pays here; people look up.
  *
- * 8 ms a piece are modelled: Churchgate to Borivali takes 32, within the 15 to 40 that the episode gives
- * for two zones.
+ * 8 ms a piece are modelled: Churchgate to Borivali takes 32, within the 15 to 40 that are assumed
+ * between two zones of Mumbai.
  */
 import type { ClientSettings, NamedCut, Scenario, Site, Workload } from '../../scenario/types.ts';
 import { cable, ms } from '../../scenario/common.ts';

@@ -116,14 +116,17 @@ const accountsAt = (city: BankCity, customers: Customers, balance: number) =>
 
 /** How phones ask what became of a payment that is Pending. */
 export const CHECKS = {
-  // 90, 180 and 360 s after the tap (NPCI circular, April 2025).
+  // Reported of NPCI's circular of April 2025: the first after 90 s, three at most. 180 and 360 s are our choice.
   rule: { first: 90 * SECOND - DEADLINE, pause: 90 * SECOND, growth: 2, most: 3 },
   growing: { first: SECOND, pause: 2 * SECOND, growth: 2, most: 12 },
   // As banks did on 12 April 2025 (NPCI's report of that outage).
   storm: { first: ms(500), pause: ms(500), growth: 1, most: 1000 },
 } as const satisfies Record<string, Checks>;
 
-/** A bank that was silent five times running gets one trial, 5 s after its last silence. */
+/**
+ * Opens after five timeouts in a row, and allows one trial 5 s after the last. Payments under way still call the
+ * bank and time out, so the first trial comes later than 5 s after it opens.
+ */
 export const BREAKER = { after: 5, pause: 5 * SECOND } as const;
 
 const within = (path: string, values: Readonly<Record<string, number>>): Setting[] =>

@@ -1,4 +1,4 @@
-/** The system on screen: what there is to try, what this run came to, and what a podcast says of it. */
+/** The system on screen: what there is to try, what this run came to, and what is often said of it. */
 import type { System, Try } from '../../../engine/index.ts';
 import { GALLERY } from '../../../store/run/gallery.ts';
 import { SYSTEM_WORDS } from '../../../words/all-systems.ts';
@@ -73,22 +73,25 @@ function Told({ says, system, gallery }: Place) {
         ))}
       </ol>
       {own?.Section && <own.Section />}
-      <table>
-        <thead>
-          <tr>
-            <th scope="col">{says.episode}</th>
-            <th scope="col">{says.measured}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {gallery.beside.map(({ episode, run }) => (
-            <tr key={episode}>
-              <td>{episode}</td>
-              <td>{numbers && run(numbers)}</td>
+      <details className="system-often">
+        <summary>{`${says.episode} / ${says.measured}`}</summary>
+        <table>
+          <thead>
+            <tr>
+              <th scope="col">{says.episode}</th>
+              <th scope="col">{says.measured}</th>
             </tr>
-          ))}
-        </tbody>
-      </table>
+          </thead>
+          <tbody>
+            {gallery.beside.map(({ episode, run }) => (
+              <tr key={episode}>
+                <td>{episode}</td>
+                <td>{numbers && run(numbers)}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </details>
     </>
   );
 }

@@ -1,4 +1,4 @@
-/** The gallery: each system as a small map, what it is about, and the rule that was chosen for it. */
+/** The gallery: each system as a small map, what it is about, and the mode that was chosen for it. */
 import type { System } from '../../../engine/index.ts';
 import { GALLERY } from '../../../store/run/gallery.ts';
 import { mainService } from '../../../store/run/groups.ts';
@@ -72,7 +72,7 @@ function Card({ says, system }: { readonly says: GalleryMessages; readonly syste
         </b>
         <span>{gallery?.about}</span>
         <small>
-          <strong>{rulesIn(language)[mainService(scenario).mode].name}.</strong> {gallery?.why}
+          <strong>{rulesIn(language)[mainService(scenario).mode].term}.</strong> {gallery?.why}
         </small>
       </span>
     </button>

@@ -70,7 +70,7 @@ export function about(name: KeptName): Partly<Messages> {
     },
     free: {
       act: `Cut a cable, or let someone ${lets}.`,
-      tunableChecks: `No side reaches enough copies for ${it.a}. Looking up still works.`,
+      tunableChecks: `No side has a write quorum, so ${many} are refused. Reads are still answered.`,
     },
     buttons: { payAmount: (p) => button(p.amount) },
     phone: {
@@ -109,10 +109,10 @@ export function about(name: KeptName): Partly<Messages> {
       backwards: (p) => `${p.b} was told ${sum(p.saw)}, later the older ${sum(p.later)}.`,
       backwardsTwo: (p) =>
         `${p.b} was told ${sum(p.later)} after ${p.a} had been told ${sum(p.saw)}.`,
-      own: (p) => `${p.a} changed it, looked again: the change was gone.`,
+      own: (p) => `${p.a} wrote, then read: the write was missing.`,
       lost: (p) =>
-        `${it.whose({ who: p.a, amount: p.amount })} (${sum(p.amount)}) was confirmed; ${p.repaired ? 'after the repair' : 'now'} no copy remembers it.`,
-      thinAir: (p) => `${p.b} was told ${sum(p.shown)}, which nobody had ever said.`,
+        `${it.whose({ who: p.a, amount: p.amount })} (${sum(p.amount)}) was confirmed; ${p.repaired ? 'after the repair' : 'now'} no replica has it.`,
+      thinAir: (p) => `${p.b} was told ${sum(p.shown)}, which nobody had ever written.`,
       steps: {
         paid: (p) => `${p.name}: ${button(p.amount)}`,
         saw: (p) => `${p.name} was told ${sum(p.sees)}`,
@@ -123,23 +123,22 @@ export function about(name: KeptName): Partly<Messages> {
       pay: (p) => it.to('pay', p.amount),
       add: (p) => it.to('add', p.amount),
       write: (p) => it.to('write', p.amount),
-      check: 'look up',
+      check: 'read',
       saw: (p) => `started from ${sum(p.saw)}`,
     },
     notices: { busy: 'One thing at a time: this phone still waits for its answer.' },
     undone: {
-      check: (p) => `${p.who}’s look`,
+      check: (p) => `${p.who}’s read`,
       amount: (p) => it.whose(p),
     },
   };
 }
 
-/** "Always an answer" would be untrue of copies that refuse what is too old. */
+/** "Always answer" would be untrue of replicas that refuse what is too old. */
 export const darkening: Partly<Messages> = {
-  rules: { ap: { name: 'An answer, unless too old' } },
+  rules: { ap: { name: 'Bounded staleness' } },
   free: {
-    apAll: (p) => `${isCutOff(p.cut)} Every side answers until what it knows is too old.`,
-    apParts: (p) =>
-      `The network is in ${p.parts} parts. Each answers until what it knows is too old.`,
+    apAll: (p) => `${isCutOff(p.cut)} Every side answers until its replicas are too stale.`,
+    apParts: (p) => `Network partition: ${p.parts} sides. Each answers until it is too stale.`,
   },
 };

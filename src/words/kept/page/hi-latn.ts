@@ -73,7 +73,7 @@ export function about(name: KeptName): Partly<Messages> {
     },
     free: {
       act: `Ek cable kaatiye, ya ${lets}.`,
-      tunableChecks: `Kisi bhi taraf se itni copies tak pahunch nahi ki ${one} ho sake. Dekhna phir bhi chalta hai.`,
+      tunableChecks: `Write quorum kisi taraf nahi, isliye har ${one} mana. Reads phir bhi chalte hain.`,
     },
     buttons: { payAmount: (p) => button(p.amount) },
     phone: {
@@ -92,29 +92,29 @@ export function about(name: KeptName): Partly<Messages> {
       checked: 'Dekha',
       sees: (p) => (name === 'platform' && p.sees === 0 ? 'abhi nahi' : sign(p.sees)),
       failedPay: 'kuch nahi badla',
-      onlyLeft: (p) => (p.asked <= p.left ? 'yahan bechne ko itni nahi' : `sirf ${sum(p.left)}`),
+      onlyLeft: (p) => (p.asked <= p.left ? 'yahan itni seats nahi' : `sirf ${sum(p.left)}`),
     },
     verdict: {
       notKnownWhy: (p) => `${plural(p.pending, one, many)} abhi pending`,
       paidFrom: (p) =>
         adds
           ? `${name === 'likes' ? `${count(p.paid)} logon ne like kiya` : `${count(p.paid)} jode gaye`}, count 1 hi badha.`
-          : `${sum(p.paid)} biki, thi sirf ${count(p.had)}.`,
+          : `${sum(p.paid)} biki, jabki sirf ${count(p.had)} thi.`,
       paidFromWhy: (p) =>
-        `${p.n === 2 ? 'Dono' : `Saare ${p.n}`} ${many} ek hi number se shuru hue (${sum(p.had)}), aur ${p.n === 2 ? 'dono' : 'sab'} ko haan mili. Inko kisi bhi order mein rakhiye, hisaab nahi baithta.`,
-      several: (p) => `${p.n} ${many} ek hi number se shuru hue (${sum(p.had)}); sabko haan mili.`,
+        `${p.n === 2 ? 'Dono' : `Saare ${p.n}`} ${many} ek hi value se shuru hue (${sum(p.had)}), aur ${p.n === 2 ? 'dono' : 'sab'} ko haan mili. Inko kisi bhi order mein rakhiye, hisaab nahi baithta.`,
+      several: (p) => `${p.n} ${many} ek hi value se shuru hue (${sum(p.had)}); sabko haan mili.`,
       double: (p) =>
-        `${p.a} aur ${p.b}, dono ek hi number se aage badhe (${sum(p.had)}); dono ko haan mili.`,
-      doubleSame: (p) => `${p.a} ko ek hi number se (${sum(p.had)}) do baar haan mili.`,
+        `${p.a} aur ${p.b}, dono ek hi value se aage badhe (${sum(p.had)}); dono ko haan mili.`,
+      doubleSame: (p) => `${p.a} ko ek hi value se (${sum(p.had)}) do baar haan mili.`,
       stale: (p) =>
         `${p.b} ko bataya gaya: ${sum(p.shown)}. ${duration(p.after)} pehle ${p.a} ne usko ${sum(p.made)} kar diya tha.`,
       backwards: (p) => `${p.b} ko bataya gaya: ${sum(p.saw)}, baad mein purana: ${sum(p.later)}.`,
       backwardsTwo: (p) =>
         `${p.a} ko ${sum(p.saw)} bataya gaya, uske baad ${p.b} ko purana: ${sum(p.later)}.`,
-      own: (p) => `${p.a} ne badlaav kiya, phir dekha: badlaav gayab.`,
+      own: (p) => `${p.a} ne write kiya, phir read: apna hi write nahi dikha.`,
       lost: (p) =>
-        `${p.a} ka ${it.deed('write', p.amount)} confirm hua tha; ${p.repaired ? 'repair ke baad' : 'ab'} kisi copy ko yaad nahi.`,
-      thinAir: (p) => `${p.b} ko ${sum(p.shown)} bataya gaya, jo kisi ne kabhi kaha hi nahi.`,
+        `${p.a} ka ${it.deed('write', p.amount)} confirm hua tha; ${p.repaired ? 'repair ke baad' : 'ab'} woh kisi replica par nahi hai.`,
+      thinAir: (p) => `${p.b} ko ${sum(p.shown)} bataya gaya, jo kisi ne kabhi likha hi nahi.`,
       steps: {
         paid: (p) => `${p.name}: ${button(p.amount)}`,
         saw: (p) => `${p.name} ko bataya gaya: ${sum(p.sees)}`,
@@ -125,23 +125,23 @@ export function about(name: KeptName): Partly<Messages> {
       pay: (p) => it.deed('pay', p.amount),
       add: (p) => it.deed('add', p.amount),
       write: (p) => it.deed('write', p.amount),
-      check: 'dekhna',
+      check: 'read',
       saw: (p) => `${sum(p.saw)} se shuru`,
     },
     notices: { busy: 'Ek baar mein ek kaam: yeh phone abhi jawab ka intezaar kar raha hai.' },
     undone: {
-      check: (p) => `${p.who} ka dekhna`,
+      check: (p) => `${p.who} ka read`,
       amount: (p) => `${p.who} ka ${it.deed('write', p.amount)}`,
     },
   };
 }
 
-/** "Always an answer" would be untrue of copies that refuse what is too old. */
+/** "Always answer" would be untrue of replicas that refuse what is too old. */
 export const darkening: Partly<Messages> = {
-  rules: { ap: { name: 'Jawab, agar purana na ho' } },
+  rules: { ap: { name: 'Bounded staleness' } },
   free: {
-    apAll: (p) => `${isApart(p.cut)} Khabar zyada purani na ho, tabhi jawab milta hai.`,
+    apAll: (p) => `${isApart(p.cut)} Agar replica zyada stale na ho, toh jawab deta hai.`,
     apParts: (p) =>
-      `Network ${p.parts} hisson mein hai. Khabar zyada purani na ho, tabhi jawab milta hai.`,
+      `Network partition: ${p.parts} hisse. Agar replica zyada stale na ho, toh jawab deta hai.`,
   },
 };

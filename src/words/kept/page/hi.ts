@@ -41,7 +41,7 @@ const BRIEF: Readonly<Record<KeptName, Brief>> = {
   },
   count: {
     sign: count,
-    button: (n) => `${count(n)} जोड़ें`,
+    button: (n) => `${count(n)} जोड़िए`,
     which: 'कितना',
     let: 'किसी से एक जुड़वाइए',
   },
@@ -73,7 +73,7 @@ export function about(name: KeptName): Partly<Messages> {
     },
     free: {
       act: `एक केबल काटिए, या ${lets}।`,
-      tunableChecks: `${one} के लिए काफ़ी कॉपी तक किसी तरफ़ से पहुँच नहीं। देखना फिर भी चलता है।`,
+      tunableChecks: `Write quorum किसी तरफ़ नहीं, इसलिए हर ${one} मना। Read फिर भी चलते हैं।`,
     },
     buttons: { payAmount: (p) => button(p.amount) },
     phone: {
@@ -91,28 +91,28 @@ export function about(name: KeptName): Partly<Messages> {
       checked: 'देखा',
       sees: (p) => (name === 'platform' && p.sees === 0 ? 'अभी नहीं' : sign(p.sees)),
       failedPay: 'कुछ नहीं बदला',
-      onlyLeft: (p) => (p.asked <= p.left ? 'यहाँ बेचने को इतनी नहीं' : `सिर्फ़ ${sum(p.left)}`),
+      onlyLeft: (p) => (p.asked <= p.left ? 'यहाँ इतनी सीटें नहीं' : `सिर्फ़ ${sum(p.left)}`),
     },
     verdict: {
       notKnownWhy: (p) => `${count(p.pending)} ${one} अभी पेंडिंग`,
       paidFrom: (p) =>
         adds
           ? `${name === 'likes' ? `${count(p.paid)} लोगों ने लाइक किया` : `${count(p.paid)} जोड़े गए`}, गिनती 1 ही बढ़ी।`
-          : `${sum(p.paid)} बिकीं, थीं सिर्फ़ ${count(p.had)}।`,
+          : `${sum(p.paid)} बिकीं, जबकि सिर्फ़ ${count(p.had)} थीं।`,
       paidFromWhy: (p) =>
-        `${p.n === 2 ? 'दोनों' : `सारे ${p.n}`} ${one} एक ही नंबर से शुरू हुए (${sum(p.had)}), और ${p.n === 2 ? 'दोनों' : 'सब'} को हाँ मिली। इन्हें किसी भी क्रम में रखिए, हिसाब नहीं बैठता।`,
-      several: (p) => `${p.n} ${one} एक ही नंबर से शुरू हुए (${sum(p.had)}); सबको हाँ मिली।`,
-      double: (p) => `${p.a} और ${p.b}, दोनों एक ही नंबर से आगे बढ़े (${sum(p.had)}); दोनों को हाँ मिली।`,
-      doubleSame: (p) => `${p.a} को एक ही नंबर से (${sum(p.had)}) दो बार हाँ मिली।`,
+        `${p.n === 2 ? 'दोनों' : `सारे ${p.n}`} ${one} एक ही वैल्यू से शुरू हुए (${sum(p.had)}), और ${p.n === 2 ? 'दोनों' : 'सब'} को हाँ मिली। इन्हें किसी भी क्रम में रखिए, हिसाब नहीं बैठता।`,
+      several: (p) => `${p.n} ${one} एक ही वैल्यू से शुरू हुए (${sum(p.had)}); सबको हाँ मिली।`,
+      double: (p) => `${p.a} और ${p.b}, दोनों एक ही वैल्यू से आगे बढ़े (${sum(p.had)}); दोनों को हाँ मिली।`,
+      doubleSame: (p) => `${p.a} को एक ही वैल्यू से (${sum(p.had)}) दो बार हाँ मिली।`,
       stale: (p) =>
         `${p.b} को बताया गया: ${sum(p.shown)}। ${duration(p.after)} पहले ${p.a} ने उसे ${sum(p.made)} कर दिया था।`,
       backwards: (p) => `${p.b} को बताया गया: ${sum(p.saw)}, बाद में पुराना: ${sum(p.later)}।`,
       backwardsTwo: (p) =>
         `${p.a} को ${sum(p.saw)} बताया गया, उसके बाद ${p.b} को पुराना: ${sum(p.later)}।`,
-      own: (p) => `${p.a} ने बदलाव किया, फिर देखा: बदलाव ग़ायब।`,
+      own: (p) => `${p.a} ने write किया, फिर read: अपना ही write नहीं दिखा।`,
       lost: (p) =>
-        `${p.a} का ${it.deed('write', p.amount)} कन्फ़र्म हुआ था; ${p.repaired ? 'रिपेयर के बाद' : 'अब'} किसी कॉपी को याद नहीं।`,
-      thinAir: (p) => `${p.b} को ${sum(p.shown)} बताया गया, जो किसी ने कभी कहा ही नहीं।`,
+        `${p.a} का ${it.deed('write', p.amount)} कन्फ़र्म हुआ था; ${p.repaired ? 'रिपेयर के बाद' : 'अब'} वह किसी replica पर नहीं है।`,
+      thinAir: (p) => `${p.b} को ${sum(p.shown)} बताया गया, जो किसी ने कभी लिखा ही नहीं।`,
       steps: {
         paid: (p) => `${p.name}: ${button(p.amount)}`,
         saw: (p) => `${p.name} को बताया गया: ${sum(p.sees)}`,
@@ -123,22 +123,23 @@ export function about(name: KeptName): Partly<Messages> {
       pay: (p) => it.deed('pay', p.amount),
       add: (p) => it.deed('add', p.amount),
       write: (p) => it.deed('write', p.amount),
-      check: 'देखना',
+      check: 'read',
       saw: (p) => `${sum(p.saw)} से शुरू`,
     },
     notices: { busy: 'एक बार में एक काम: यह फ़ोन अभी जवाब का इंतज़ार कर रहा है।' },
     undone: {
-      check: (p) => `${p.who} का देखना`,
+      check: (p) => `${p.who} का read`,
       amount: (p) => `${p.who} का ${it.deed('write', p.amount)}`,
     },
   };
 }
 
-/** "Always an answer" would be untrue of copies that refuse what is too old. */
+/** "Always answer" would be untrue of replicas that refuse what is too old. */
 export const darkening: Partly<Messages> = {
-  rules: { ap: { name: 'जवाब, अगर पुराना न हो' } },
+  rules: { ap: { name: 'Bounded staleness' } },
   free: {
-    apAll: (p) => `${isApart(p.cut)} ख़बर ज़्यादा पुरानी न हो, तभी जवाब मिलता है।`,
-    apParts: (p) => `नेटवर्क ${p.parts} हिस्सों में है। ख़बर ज़्यादा पुरानी न हो, तभी जवाब मिलता है।`,
+    apAll: (p) => `${isApart(p.cut)} अगर replica ज़्यादा stale न हो, तो जवाब देता है।`,
+    apParts: (p) =>
+      `Network partition: ${p.parts} हिस्से। अगर replica ज़्यादा stale न हो, तो जवाब देता है।`,
   },
 };
