@@ -11,14 +11,14 @@ test('a payment is followed through both banks, and axe finds nothing @touch', a
     'Paid · ₹300 to Divya',
     { timeout: 60_000 },
   );
-  await expect(page.getByRole('region', { name: says.way.title })).toContainText('has given ₹300');
+  await expect(page.getByRole('region', { name: says.way.title })).toContainText('credited ₹300');
   await expect(page.getByRole('button', { name: /^Bengaluru bank: ₹/ })).toHaveAccessibleName(
     /₹5,300, Divya’s account/,
   );
   await withAxe(page);
   expect(await findings(page)).toEqual([]);
   await page.getByRole('button', { name: 'See why' }).click();
-  await expect(page.getByRole('row', { name: /^Mumbai bank: take ₹300/ })).toContainText('yes');
+  await expect(page.getByRole('row', { name: /^Mumbai bank: debit ₹300/ })).toContainText('yes');
   expect(await findings(page)).toEqual([]);
 });
 

@@ -29,9 +29,12 @@ test('a phone is led from the end card to the station boards, and shown a board 
   await expect(page.locator('.look-here')).toBeVisible();
   await expect(panel).toHaveCount(0);
   await expect(page.locator('.phone-row[data-client=kabir]')).toBeInViewport({ ratio: 0.9 });
-  await expect(panel.locator('.system-end')).toHaveText(/^The boards waited: [1-9]\d* times? /, {
-    timeout: 60_000,
-  });
+  await expect(panel.locator('.system-end')).toHaveText(
+    /^The minority side was unavailable: [1-9]\d* reads? /,
+    {
+      timeout: 60_000,
+    },
+  );
   await page.goBack();
   await expect(panel).toHaveCount(0);
   await expect(on.button(visit, says.ofSystem(trains.en))).toBeVisible();

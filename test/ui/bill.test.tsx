@@ -38,9 +38,9 @@ it('by keys alone both pay from one wallet; the list says who, and its sum is th
   press('q');
   press('w');
   house.until((state) => answered(state) === 2);
-  expect(board()).toHaveTextContent('₹50 below zero.Told yes: ₹350. Covered: ₹300.');
+  expect(board()).toHaveTextContent('₹50 below zero.Approved: ₹350. Covered: ₹300.');
   await user.click(screen.getByRole('button', { name: 'See the list' }));
-  const list = await screen.findByRole('table', { name: 'The list of conflicts: Wallet' }, SOON);
+  const list = await screen.findByRole('table', { name: 'Reconciliation: Wallet' }, SOON);
   const rows = within(list).getAllByRole('row');
   expect(rows.slice(1).map((row) => row.textContent)).toEqual([
     'Below zero: owed to the wallet (1)',
@@ -55,14 +55,14 @@ it('by keys alone both pay from one wallet; the list says who, and its sum is th
   press('m');
   house.until(({ scenario }) => scenario.services['wallet']?.keys?.['wallet']?.join !== 'merge');
   house.until((state) => state.replaying === null && answered(state) === 2);
-  expect(board()).toHaveTextContent(/^₹(200|150) may be forgotten\./);
+  expect(board()).toHaveTextContent(/^₹(200|150) may be overwritten\./);
   press('0');
   house.until(found('forgotten'));
-  expect(board()).toHaveTextContent(/^₹(200|150) paid, never taken\./);
-  await user.selectOptions(screen.getByLabelText('The wallet’s rule'), 'A share for each city');
+  expect(board()).toHaveTextContent(/^₹(200|150) paid, never debited\./);
+  await user.selectOptions(screen.getByLabelText('The wallet’s mode'), 'Escrow: city shares');
   house.until(({ slice }) => slice.phones.every(({ last }) => last?.outcome === 'failed'));
   expect(phone('Kabir')).toHaveTextContent('Failed over this replica’s share');
-  expect(board()).toHaveTextContent('The books add up.');
+  expect(board()).toHaveTextContent('The ledger balances.');
 });
 
 it.runIf(process.env['PROVE'])(
@@ -83,7 +83,7 @@ it.runIf(process.env['PROVE'])(
     press('1');
     house.until(({ slice }) => slice.groups.length > 1);
     await pay('Kabir', 600);
-    expect(phone('Kabir')).toHaveTextContent('Needs the line');
+    expect(phone('Kabir')).toHaveTextContent('Needs network');
     await pay('Kabir', 300);
     expect(phone('Kabir')).toHaveTextContent(/Paid offline.*the bank hasn’t heard yet/);
     press('0');

@@ -77,7 +77,7 @@ it('opens from the header by keys, and puts another system on the map', async ()
 
 it('shows a board that waits, and counts who was told nothing; undo takes all of it back at once', async () => {
   const open = await opened('trains');
-  await ends(open.house, /^So far nobody has looked up/);
+  await ends(open.house, /^So far nobody has read a board/);
   const { run: before } = open.house.state();
   await show(open, 'guess');
   await screen.findByRole('slider', {}, SOON);
@@ -86,7 +86,7 @@ it('shows a board that waits, and counts who was told nothing; undo takes all of
   expect(notice).toBeNull();
   expect(slice.cuts).toHaveProperty('dadar-andheri');
   expect(slice.operations.filter(({ byHand }) => byHand)).toMatchObject([{ outcome: 'failed' }]);
-  await ends(open.house, /^The boards waited: [1-9]\d* times? /);
+  await ends(open.house, /^The minority side was unavailable: [1-9]\d* reads? /);
   // Each of its acts is a hand's.
   expect(run.interventions.map(({ kind }) => kind)).toEqual(['cut', 'invoke']);
   const { actions } = open.house.theatre.app;
@@ -100,6 +100,18 @@ it('shows a board that waits, and counts who was told nothing; undo takes all of
   expect(open.house.state()).toMatchObject({ run: before, slice: { cuts: {} } });
   actions.redo();
   open.house.until(({ run: now }) => now.interventions.length === 2);
+});
+
+it('keeps what is often said folded away, beside what the run measured', async () => {
+  const { house, panel } = await opened('trains');
+  await ends(house, /^So far/);
+  const row = within(panel)
+    .getByText(/^“A partition is a machine that fails/)
+    .closest('tr');
+  expect(row).not.toBeVisible();
+  await userEvent.click(within(panel).getByText('Often said / Measured here'));
+  expect(row).toBeVisible();
+  expect(row).toHaveTextContent(/Partitioned so far: 0\sms\.$/);
 });
 
 it('takes back first what a hand did after it', async () => {
@@ -123,7 +135,7 @@ it('shows a board that guesses, and counts who was told wrong', async () => {
   expect(mode).toBe('ap');
   expect(slice.operations.filter(({ byHand }) => byHand)).toMatchObject([{ outcome: 'ok' }]);
   expect(slice.phones.find(({ client }) => client === 'kabir')!.outOfDateBy).toBeGreaterThan(0);
-  await ends(open.house, /^The boards guessed: .* [1-9]\d* of them wrongly\.$/);
+  await ends(open.house, /^The minority side stayed available: .* [1-9]\d* of them stale\.$/);
 });
 
 it('shows a board that says how old its answer is, and soon nothing', async () => {
@@ -134,8 +146,8 @@ it('shows a board that says how old its answer is, and soon nothing', async () =
   expect(told!.reply!.age).toBeGreaterThan(ms(4000));
   expect(silent).toMatchObject({ outcome: 'failed', reply: { why: 'too-old' } });
   // So it is not "always".
-  expect(await screen.findByRole('radio', { name: /^AP An answer, unless too old/ })).toBeChecked();
-  expect(caption()).toMatch(/ Every side answers until what it knows is too old\.$/);
+  expect(await screen.findByRole('radio', { name: /^AP Bounded staleness/ })).toBeChecked();
+  expect(caption()).toMatch(/ Every side answers until its replicas are too stale\.$/);
   // Whoever lets them guess again hears no age.
   const { slice: guessed } = await show(open, 'guess');
   const last = guessed.operations.findLast(({ byHand }) => byHand);
@@ -155,14 +167,11 @@ it('shows boards that agree on old news, whatever was cut or chosen before', asy
   const announced = late.filter(({ op, outcome }) => op.f !== 'read' && outcome !== null);
   expect(announced.length).toBeGreaterThan(0);
   expect(announced.filter(({ outcome }) => outcome === 'ok')).toEqual([]);
-  await ends(
-    open.house,
-    /^The control room announced a new time [1-9]\d* times?; none got through\./,
-  );
+  await ends(open.house, /^The control room tried [1-9]\d* writes?; none got through\./);
   // Once somebody does something else, it is the whole run that is told of.
   open.house.theatre.app.actions.repairAll();
   open.house.until(({ run: now }) => now !== run);
-  await ends(open.house, /^The boards waited/);
+  await ends(open.house, /^The minority side was unavailable/);
 });
 
 it('tells an outcome once it is there, and nothing where somebody looks at something else', async () => {
@@ -192,7 +201,7 @@ it.runIf(process.env['PROVE'])('shows likes that are lost if the later write win
   expect(slice.lostWrites.length).toBeGreaterThan(100);
   await ends(
     open.house,
-    /^All three signs say [\d,]+, but [\d,]+ likes were confirmed: [\d,]+ are gone\.$/,
+    /^All three replicas converged on [\d,]+, but [\d,]+ likes were confirmed: [\d,]+ are lost writes\.$/,
   );
 });
 
@@ -202,5 +211,5 @@ it('shows seats that are sold three times, on the phones of those who buy them',
   const { phones } = open.house.state().slice;
   expect(phones.map(({ client }) => client)).toEqual(['imran', 'priya', 'joseph']);
   expect(phones.map(({ last }) => last?.outcome)).toEqual(['ok', 'ok', 'ok']);
-  await ends(open.house, /^90 seats, promised to 270 people: 180 have none\.$/);
+  await ends(open.house, /^Oversold: 90 seats, promised to 270 people; 180 have none\.$/);
 });

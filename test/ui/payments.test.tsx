@@ -39,20 +39,20 @@ it('by keys alone: a payment is Pending, the phone knows less than the switch, a
   const house = await openUpi();
   press('1');
   house.until(({ slice }) => slice.groups.length > 1);
-  expect(caption()).toBe('Bengaluru bank is cut off. The others go on.');
+  expect(caption()).toBe('Network partition: Bengaluru bank is cut off. The others go on.');
   press('q');
   house.until((state) => followed(state)?.learned?.last != null);
   expect(phone()).toHaveTextContent(
-    /Pending · ₹300 to Divya · don’t pay again Taken from you\. Not yet confirmed to Divya\. Next check in \d+\ss\./,
+    /Pending · ₹300 to Divya · don’t pay again Debited\. The credit to Divya is not confirmed\. Next check in \d+\ss\./,
   );
-  expect(way()).toHaveTextContent(/has taken ₹300.*no answer; again in.*has given nothing/);
-  expect(board()).toHaveTextContent(/No rupee made or gone\.₹14,700 on accounts, ₹300 on its way/);
+  expect(way()).toHaveTextContent(/debited ₹300.*timeout; retry in.*credited nothing/);
+  expect(board()).toHaveTextContent(/Every rupee adds up\.₹14,700 on accounts, ₹300 in flight/);
   house.until((state) => followed(state)!.way[1]!.attempts === 3);
   press('0');
   house.until(({ slice }) => slice.groups.length === 1);
-  expect(caption()).toBe('All is repaired. The switch learns that when it asks next.');
+  expect(caption()).toBe('All is repaired. The switch learns that at its next retry.');
   house.until((state) => followed(state)?.stage === 'paid');
-  expect(way()).toHaveTextContent(/heard at 4\d\.\d\ss: paid.*has given ₹300/);
+  expect(way()).toHaveTextContent(/heard at 4\d\.\d\ss: paid.*credited ₹300/);
   expect(phone()).toHaveTextContent('Pending');
   expect(caption()).toBe('The switch knows how it ended. The phone has yet to ask.');
   house.until((state) => followed(state)?.learned?.told === 'ok');
@@ -64,22 +64,22 @@ it('refunding at once makes money where only the answers are lost, and another f
   const house = await openUpi();
   press('2');
   house.until(({ slice }) => slice.faults.blocked.length > 0);
-  expect(caption()).toBe('Bengaluru bank hears everybody, and nobody hears it.');
+  expect(caption()).toBe('One-way partition: Bengaluru bank gets calls, but its replies are lost.');
   await user.click(screen.getByRole('button', { name: 'Meera: Pay Divya ₹300' }));
   house.until((state) => followed(state)?.stage === 'deemed');
-  await user.click(screen.getByRole('button', { name: 'Checks, circuit breaker' }));
+  await user.click(screen.getByRole('button', { name: 'Retries, circuit breaker' }));
   const panel = await screen.findByRole('dialog', { name: 'Where the money is' }, SOON);
-  expect(within(panel).getByRole('row', { name: /Bengaluru bank: give ₹300/ })).toHaveTextContent(
+  expect(within(panel).getByRole('row', { name: /Bengaluru bank: credit ₹300/ })).toHaveTextContent(
     'none yet',
   );
-  await user.click(within(panel).getByRole('checkbox', { name: /^Refund at once/ }));
+  await user.click(within(panel).getByRole('checkbox', { name: /^Injected bug: refund at once/ }));
   await waitFor(() => expect(house.state().run.settings).toHaveLength(1), SOON);
   house.until(({ slice }) => slice.payments?.money?.made === 300);
   await user.keyboard('{Escape}');
   expect(board()).toHaveTextContent('₹300 came from nowhere.');
-  await user.click(screen.getByRole('radio', { name: /^Cancel first/ }));
+  await user.click(screen.getByRole('radio', { name: /^Compensate/ }));
   house.until((state) => followed(state)?.stage === 'cancelling');
-  expect(board()).toHaveTextContent('No rupee made or gone.');
+  expect(board()).toHaveTextContent('Every rupee adds up.');
 });
 
 it('shows the circuit breaker beside the phone, and tells the phone that nothing was taken', async () => {
@@ -105,7 +105,9 @@ it('shows the circuit breaker beside the phone, and tells the phone that nothing
   house.until((state) => followed(state)?.outcome === 'unknown');
   press('q');
   house.until((state) => followed(state)?.outcome === 'failed');
-  expect(phone()).toHaveTextContent(/Failed.*Nothing was taken\. A bank is silent.*Pending: 1\./);
+  expect(phone()).toHaveTextContent(
+    /Failed.*Nothing was debited\. The circuit breaker.*Pending: 1\./,
+  );
   becomes('half-open');
   press('0');
   becomes('closed');
@@ -146,7 +148,7 @@ const CAME: Readonly<Record<string, RegExp>> = {
   pending: /^It ended after 22\.\d\ss.*Meera has ₹4,700, Divya ₹5,300\.$/,
   returned: /not paid, after 22\.\d\ss\. Meera has ₹5,000, Divya ₹5,000\.$/,
   hasty: /^Meera has ₹5,000, Divya ₹5,300\. ₹300 came from nowhere\./,
-  'two-phase': /^A clear no after 6\.\d\ss.*Divya ₹5,000\.$/,
+  'two-phase': /^Aborted after 6\.\d\ss.*Divya ₹5,000\.$/,
 };
 const small = SYSTEMS.find(({ scenario }) => scenario.name === 'upi')!;
 

@@ -38,7 +38,7 @@ function walk(house: House): readonly string[] {
     if (said.at(-1) !== caption()) said.push(caption());
     // The price of a rule stands over the map as well, in the largest letters.
     const large = document.querySelector('.room-price')?.textContent ?? null;
-    expect(large).toBe(caption().startsWith('No cut today') ? caption() : null);
+    expect(large).toBe(caption().startsWith('No partition. CP') ? caption() : null);
   }
   return said;
 }
@@ -55,7 +55,7 @@ describe('a clicker alone', () => {
     const wanted = [
       /^Next: the same taps, under “Always answer”/,
       // Measured in this run, under one rule and the other.
-      /^No cut today\. Being right still takes \d+\sms a payment; answering at once \d+\.$/,
+      /^No partition\. CP still costs latency: \d+\sms per payment, against \d+ for AP\.$/,
       /^Next cut: South Mumbai/,
       /^Next: Asha pays/,
       /^Next: Ravi pays/,
@@ -130,10 +130,10 @@ describe('a clicker alone', () => {
 });
 
 const CAME: Readonly<Record<string, RegExp>> = {
-  wait: /^The boards waited: [1-9]/,
-  guess: /^The boards guessed: /,
-  'say-how-old': /^Of \d+ looks .* were told how old/,
-  control: /^The control room announced /,
+  wait: /^The minority side was unavailable: [1-9]/,
+  guess: /^The minority side stayed available: /,
+  'say-how-old': /^Of \d+ reads .* were answered with their age/,
+  control: /^The control room tried /,
 };
 
 it('leads on from the end card, through what there is to try with a system, to the next system', async () => {

@@ -29,7 +29,7 @@ test('a passenger looks up, and the announcer announces: nobody pays', async () 
 
 test('another service: its people, its rule, the same run', async () => {
   const house = await openSystem('merging');
-  const sight = (await screen.findAllByLabelText('What signs and phones show', {}, LATE))[0]!;
+  const sight = (await screen.findAllByLabelText('What replicas and phones show', {}, LATE))[0]!;
   const { run } = house.state();
   fireEvent.change(sight, { target: { value: '1' } });
   house.until(({ slice }) => slice.phones.some(({ client }) => client === 'priya'));
@@ -49,7 +49,7 @@ test('the rule that panels name, and the one beside its choices, is that of what
   const { actions } = house.theatre.app;
   act(() => actions.lookAt({ service: 'shared', key: 'list' }));
   house.until(({ slice }) => slice.phones.some(({ client }) => client === 'meera'));
-  expect(await screen.findByText('Rule for list and page', {}, LATE)).toBeInTheDocument();
+  expect(await screen.findByText('Mode for list and page', {}, LATE)).toBeInTheDocument();
   const modes = (): unknown[] =>
     ['likes', 'shared'].map((id) => house.state().scenario.services[id]?.mode);
   act(() => actions.setMode('cp'));

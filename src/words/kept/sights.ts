@@ -1,5 +1,6 @@
 /** What of a system can be looked at, by the names of its keys. */
 import type { WordsLanguage } from '../language.ts';
+import { upperFirst } from './record.ts';
 
 interface Sights {
   readonly label: string;
@@ -35,7 +36,7 @@ export const SIGHTS: Readonly<Record<WordsLanguage, Sights>> = {
     label: 'Replicas aur phones par kya dikhe',
     about: (name) => `Sirf iske baare mein: ${name}`,
     all: 'Sab services milakar.',
-    rule: (things) => `Mode: ${things}`,
+    rule: (things) => `${upperFirst(things)} ka mode`,
     things: { likes: 'likes', seats: 'seats', list: 'list', page: 'page' },
     names: {
       expected: 'Agli train',
@@ -53,8 +54,8 @@ export const SIGHTS: Readonly<Record<WordsLanguage, Sights>> = {
     label: 'Replica और फ़ोन पर क्या दिखे',
     about: (name) => `सिर्फ़ इसके बारे में: ${name}`,
     all: 'सब सर्विस मिलाकर।',
-    rule: (things) => `Mode: ${things}`,
-    things: { likes: 'लाइक', seats: 'सीटें', list: 'लिस्ट', page: 'पेज' },
+    rule: (things) => `${things} का mode`,
+    things: { likes: 'लाइक', seats: 'सीटों', list: 'लिस्ट', page: 'पेज' },
     names: {
       expected: 'अगली ट्रेन',
       platform: 'प्लेटफ़ॉर्म',

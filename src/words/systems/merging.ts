@@ -105,7 +105,7 @@ export const says: SystemWords<Numbers> = {
         },
         page: {
           title: 'Text CRDT: write on one page in two cities',
-          see: 'Meera and Kabir write at once, and neither sees the other’s line.',
+          see: 'Meera and Kabir can’t see each other’s line.',
           turns: ['Repaired: the sequence CRDT (Fugue) merges their pages.'],
           came: (n) =>
             `Both lines are on the page, each in one piece, in ${n.whole} of ${n.cities} cities.`,
@@ -160,7 +160,7 @@ export const says: SystemWords<Numbers> = {
       tries: {
         alone: {
           title: 'Partition: teenon sheher alag kijiye',
-          see: 'Har replica ginta rehta hai, par sirf apne sheher ke likes.',
+          see: 'Har replica sirf apne sheher ke likes ginta hai.',
           came: likesHiLatn,
         },
         together: {
@@ -189,14 +189,14 @@ export const says: SystemWords<Numbers> = {
               : ''),
         },
         page: {
-          title: 'Text CRDT: do sheheron se ek page par likhiye',
+          title: 'Text CRDT: ek page, do sheher',
           see: 'Meera aur Kabir ko ek-doosre ki line nahi dikhti.',
           turns: ['Repair ho gaya: sequence CRDT (Fugue) dono ke pages merge karta hai.'],
           came: (n) => `${n.cities} mein se ${n.whole} sheher ke page par dono lines poori hain.`,
         },
         seats: {
-          title: 'Jahan CRDT kaafi nahi: aakhri seats bechiye',
-          see: 'Har sheher wahi 90 seats apne logon ko bech raha hai.',
+          title: 'Jahan CRDT kaafi nahi: seats bechna',
+          see: 'Har sheher wahi 90 seats bech raha hai.',
           turns: ['Repair ho gaya: replicas converge hue, par minus mein. Escrow isko rokta hai.'],
           came: seatsHiLatn,
         },

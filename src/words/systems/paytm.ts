@@ -68,8 +68,8 @@ export const says: SystemWords<Numbers> = {
       why: 'It answers up to a limit of ₹300, then refuses. Reconciliation lists every conflict.',
       tries: {
         both: {
-          title: 'CRDT: cut the north off, and pay from both phones',
-          see: 'Kabir in Delhi and Divya in Bengaluru share ₹300.',
+          title: 'CRDT: pay on both sides of a partition',
+          see: 'Kabir and Divya share ₹300.',
           turns: [
             'Both paid ₹200. Each replica knows only its own side’s payment.',
             'Repaired: the wallet is a grow-only set of payments, so both are kept.',
@@ -78,7 +78,7 @@ export const says: SystemWords<Numbers> = {
         },
         'later-wins': {
           title: 'The same with last write wins',
-          see: 'The wallet is one number now, and the newest timestamp wins.',
+          see: 'The balance with the newest timestamp wins.',
           turns: [
             'Both paid ₹200. Each side says ₹100.',
             'Repaired: Kabir’s write is newer, so Divya’s debit is a lost write.',
@@ -126,8 +126,8 @@ export const says: SystemWords<Numbers> = {
         },
         crowd: {
           title: 'A 30 s partition while 150 people pay',
-          see: 'Fifty wallets, each shared by two cities. Reconciliation follows the repair.',
-          turns: ['Repaired: the replicas merge, and the conflicts come to light.'],
+          see: 'Fifty wallets, each shared by two cities.',
+          turns: ['Repaired: the replicas merge, and reconciliation lists the conflicts.'],
         },
       },
       end: (n) =>
@@ -167,8 +167,8 @@ export const says: SystemWords<Numbers> = {
       why: '₹300 ki limit tak haan, phir mana. Reconciliation mein paai-paai ka hisaab hota hai.',
       tries: {
         both: {
-          title: 'CRDT: north ko kaatiye, dono phones se pay kijiye',
-          see: 'Kabir aur Divya ka wallet ek hai, usmein ₹300 hain.',
+          title: 'CRDT: partition ke dono taraf pay kijiye',
+          see: 'Kabir aur Divya ke wallet mein ₹300 hain.',
           turns: [
             'Dono ne ₹200 diye. Har replica ko sirf apni taraf ka payment pata hai.',
             'Repair hua: wallet payments ka grow-only set hai, isliye dono payments bache.',
@@ -177,7 +177,7 @@ export const says: SystemWords<Numbers> = {
         },
         'later-wins': {
           title: 'Wahi partition, last write wins ke saath',
-          see: 'Ab wallet sirf ek balance hai, aur naya timestamp jeetta hai.',
+          see: 'Naye timestamp wala balance jeetta hai.',
           turns: [
             'Dono ne ₹200 diye. Dono taraf ₹100 dikhta hai.',
             'Repair hua: Kabir ka write naya hai, isliye Divya ka debit kho gaya: lost write.',
@@ -191,7 +191,7 @@ export const says: SystemWords<Numbers> = {
           came: familyHiLatn,
         },
         majority: {
-          title: 'CP: faisla majority ko karne dijiye',
+          title: 'CP: majority ka faisla',
           see: 'Har payment par paanch mein se teen replicas ki haan chahiye.',
           turns: [
             'Majority sirf south mein hai: Divya ka payment hua, Kabir ka nahi.',
@@ -201,7 +201,7 @@ export const says: SystemWords<Numbers> = {
         },
         card: {
           title: 'Card: offline approval',
-          see: 'Card par ₹500 hain. Pehle Divya ka ₹400 ka payment, phir Kabir ka ₹300 ka.',
+          see: '₹500 ke card par pehle ₹400 ka payment, phir ₹300 ka.',
           turns: [
             '2 s ke timeout ke baad Kabir ke terminal ne floor limit ke andar khud haan kar di.',
             'Repair hua: terminal woh payment bank ko bhejta hai.',
@@ -213,7 +213,7 @@ export const says: SystemWords<Numbers> = {
         },
         neft: {
           title: 'NEFT: batch settlement',
-          see: 'Batch yahan har 10 s mein chalta hai, asli NEFT mein har aadhe ghante.',
+          see: 'Batch yahan har 10 s mein, asal mein har aadhe ghante.',
           turns: [
             'Dono orders le liye gaye. Agle batch tak sirf Divya ka order pahunchega.',
             'Repair hua: Kabir ka order 20 s wale batch ke intezaar mein hai.',
@@ -225,8 +225,8 @@ export const says: SystemWords<Numbers> = {
         },
         crowd: {
           title: '150 customers, aur 30 s ka partition',
-          see: 'Pachaas wallets, har ek do sheheron ka. Reconciliation repair ke baad hoga.',
-          turns: ['Repair hua: replicas merge karte hain, aur conflicts saamne aate hain.'],
+          see: 'Pachaas wallets, har ek do sheheron ka.',
+          turns: ['Repair hua: ab reconciliation mein conflicts saamne aate hain.'],
         },
       },
       end: (n) =>
@@ -324,8 +324,8 @@ export const says: SystemWords<Numbers> = {
         },
         crowd: {
           title: '150 ग्राहक, और 30 सेकंड का partition',
-          see: 'पचास वॉलेट, हर एक दो शहरों का। Reconciliation केबल जुड़ने के बाद होगा।',
-          turns: ['केबल जुड़ीं: replica मर्ज करते हैं, और conflict सामने आते हैं।'],
+          see: 'पचास वॉलेट, हर एक दो शहरों का।',
+          turns: ['केबल जुड़ीं: अब reconciliation में conflict सामने आते हैं।'],
         },
       },
       end: (n) =>

@@ -117,18 +117,18 @@ export const says: SystemWords<Numbers> = {
       why: 'Sahi jawab, warna mana: galat platform batane se jawab na dena behtar hai.',
       tries: {
         wait: {
-          title: 'CP: line kaatiye, aur Borivali ka board dekhiye',
-          see: 'Borivali ka replica majority tak nahi pahunch sakta.',
+          title: 'CP: line kaatkar Borivali ka board dekhiye',
+          see: 'Uske replica ko majority nahi milti.',
           turns: ['Borivali mein Kabir ka read mana hua: consistency bachi, availability tooti.'],
         },
         guess: {
           title: 'AP: har board ko jawab dene dijiye',
-          see: 'Borivali wahi value dikhata hai jo usko aakhri baar mili thi.',
+          see: 'Borivali aakhri mili value dikhata rehta hai.',
           turns: ['Kabir ko turant jawab mila, par value purani thi: yeh stale read hai.'],
         },
         'say-how-old': {
           title: 'Bounded staleness: 10 s se purana nahi',
-          see: 'Borivali yeh bhi batata hai ki value kitni purani ho sakti hai.',
+          see: 'Board batata hai ki value kitni purani hai.',
           turns: [
             'Kabir ko jawab mila, aur yeh bhi ki woh kitna stale ho sakta hai.',
             '10 s baad har replica mana karta hai, south mein bhi: shayad udhar write hua ho.',
@@ -137,8 +137,8 @@ export const says: SystemWords<Numbers> = {
             `Kati hui taraf ${count(n.apart)} reads hue. ${count(n.apart - n.silent)} ka jawab staleness ke saath mila. ${count(n.silent)} mana hue, kyunki value zyada purani thi.`,
         },
         control: {
-          title: 'CP: is baar control room ko alag kijiye',
-          see: 'Majority Dadar se aage hai, par wahan naya time nahi pahunchta.',
+          title: 'CP: control room ko alag kijiye',
+          see: 'Majority tak naya time nahi pahunchta.',
           turns: [
             'Kabir ko purani khabar mili, par stale read nahi: naya write commit hi nahi hua.',
           ],

@@ -60,7 +60,7 @@ export const says: SystemWords<Numbers> = {
         },
         'storm-breaker': {
           title: 'The same storm, with a circuit breaker',
-          see: 'Five timeouts in a row open it: no new payments for that bank.',
+          see: 'Five timeouts in a row open the breaker.',
           turns: [
             'Open: Meera is refused at once. Half-open comes 5 s after the last timeout.',
             'The bank is back. Once it answers a call, the breaker closes.',
@@ -114,7 +114,7 @@ export const says: SystemWords<Numbers> = {
       tries: {
         evening: {
           title: 'Ek bank 30 second ke liye kat jaata hai',
-          see: 'Har second baarah payments, sabko jawab milta hai.',
+          see: 'Har second baarah payments ho rahe hain.',
           turns: [
             'Network partition: Bengaluru bank kat gaya. Adhoore payments badh rahe hain.',
             '15 s ke timeout ke baad phones par Pending dikhta hai.',
@@ -132,7 +132,7 @@ export const says: SystemWords<Numbers> = {
         },
         'storm-breaker': {
           title: 'Wahi storm, circuit breaker ke saath',
-          see: 'Lagataar paanch timeouts par us bank ke naye payments band.',
+          see: 'Lagataar 5 timeouts par woh open hota hai.',
           turns: [
             'Open: Meera ko turant mana kar diya. Aakhri timeout ke 5 s baad half-open hoga.',
             'Bank laut aaya. Uska pehla jawab aate hi breaker closed ho jayega.',
@@ -207,7 +207,7 @@ export const says: SystemWords<Numbers> = {
         },
         'storm-breaker': {
           title: 'वही storm, circuit breaker के साथ',
-          see: 'लगातार पाँच timeout पर उस बैंक के नए पेमेंट बंद।',
+          see: 'लगातार पाँच timeout पर वह open होता है।',
           turns: [
             'Open: मीरा को तुरंत मना कर दिया। आख़िरी timeout के 5 सेकंड बाद half-open होगा।',
             'बैंक लौट आया। उसका पहला जवाब आते ही breaker closed हो जाएगा।',

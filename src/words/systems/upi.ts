@@ -100,7 +100,7 @@ export const says: SystemWords<Numbers> = {
         },
         'two-phase': {
           title: 'Two-phase commit (2PC)',
-          see: 'Meera’s bank prepares, and holds the money. Divya’s never votes.',
+          see: 'Meera’s bank prepares. Divya’s never votes.',
           turns: ['Nothing is committed yet, so the switch can safely abort.'],
           came: (n) => `Aborted after ${duration(n.took)}: a clear no, and no Pending. ${hasEn(n)}`,
         },
@@ -145,7 +145,7 @@ export const says: SystemWords<Numbers> = {
         },
         pending: {
           title: 'Divya ka bank kata ho, tab usko paise bhejiye',
-          see: 'Debit ho gaya, par credit timeout ho jaata hai.',
+          see: 'Debit hota hai, par credit timeout ho jaata hai.',
           turns: [
             'Pending: Meera ke paise kat gaye. Divya ko mile ya nahi, kisi ko nahi pata.',
             'Repair ho gaya. Switch usi idempotency key se retry karta hai.',
@@ -153,8 +153,8 @@ export const says: SystemWords<Numbers> = {
           came: (n) => `${duration(n.took)} baad faisla hua, dobara pay kiye bina. ${hasHiLatn(n)}`,
         },
         returned: {
-          title: 'Divya ka apna bank kata ho, tab uska payment',
-          see: 'Bank ne paise kaate ya nahi? Jawab nahi aata.',
+          title: 'Agar Divya ka apna hi bank kata ho',
+          see: 'Uske paise kate ya nahi? Jawab nahi aata.',
           turns: [
             'Pending. Paise kate hon ya nahi, switch reversal maangta hai.',
             'Repair ho gaya. Reversal ki request bank tak pahunchti hai.',
@@ -171,7 +171,7 @@ export const says: SystemWords<Numbers> = {
         },
         'two-phase': {
           title: 'Two-phase commit (2PC)',
-          see: 'Meera ka bank paise hold karta hai. Divya ke bank ka vote nahi aata.',
+          see: 'Meera ka bank ready hai, Divya ke bank ka vote nahi aata.',
           turns: ['Abhi kuch commit nahi hua, isliye switch befikr abort kar sakta hai.'],
           came: (n) =>
             `${duration(n.took)} mein abort hua: saaf mana, koi Pending nahi. ${hasHiLatn(n)}`,
@@ -218,7 +218,7 @@ export const says: SystemWords<Numbers> = {
         },
         pending: {
           title: 'दिव्या का बैंक कटा हो, तब उसे पैसे भेजिए',
-          see: 'पैसे कट गए, पर क्रेडिट timeout हो जाता है।',
+          see: 'पैसे कटते हैं, पर क्रेडिट timeout हो जाता है।',
           turns: [
             'पेंडिंग: मीरा के पैसे कट गए। दिव्या को मिले या नहीं, किसी को नहीं पता।',
             'केबल जुड़ गई। स्विच उसी idempotency key से retry करता है।',

@@ -4,8 +4,8 @@
  * to the hub, so that one rack can be lost by itself. People belong to the hub, so that a place is a
  * city.
  *
- * Round trips between hubs: Mumbai-Delhi 40, Mumbai-Bengaluru 50, Delhi-Bengaluru 45 ms, as the
- * episode says. Within a city about 2.4 ms, as measured within one cloud region. Indore-Mumbai is
+ * Round trips between hubs: Mumbai-Delhi 40, Mumbai-Bengaluru 50, Delhi-Bengaluru 45 ms, all
+ * assumed. Within a city about 2.4 ms, as measured within one cloud region. Indore-Mumbai is
  * modelled: 2.4 times what light takes. The routes are not real cable maps.
  */
 import type { ClientSettings, Fibre, NamedCut, Scenario, Site } from '../types.ts';

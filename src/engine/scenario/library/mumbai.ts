@@ -1,6 +1,6 @@
 /**
  * The stage `mumbai`: five data centres, seven modelled routes, one family wallet, two phones.
- * Delays are the episode's 15-40 ms between Mumbai zones: every pair of sites has a shortest route
+ * Delays are an assumed 15-40 ms between Mumbai zones: every pair of sites has a shortest route
  * within that range. The routes follow real roads and rails; they are not real cable maps.
  */
 import type { Fibre, NamedCut, Scenario, Site } from '../types.ts';

@@ -46,6 +46,7 @@ export function nextThing(app: App, screen: Screen, { shown }: Lead): Thing {
 export function priceOf(state: State, { took }: Lead): DailyPrice | null {
   const now = state.slice.meters.latency.write.p50;
   const voted = isVoted(ruleNow(state));
+  if (ruleNow(state) === 'tunable') return null;
   // The same number is still that of the run before.
   if (took === null || now === null || took.voted === voted || took.micros === now) return null;
   return voted
@@ -53,9 +54,9 @@ export function priceOf(state: State, { took }: Lead): DailyPrice | null {
     : { right: took.micros, quick: now, wasCut: false };
 }
 
-/** What takes the price of a rule: payments, and no cut in the whole run. */
+/** The price compares CP with AP, so it takes payments in one of them, and no cut in the whole run. */
 const tookSoFar = (state: State): Micros | null =>
-  wasCut(state) ? null : state.slice.meters.latency.write.p50;
+  wasCut(state) || ruleNow(state) === 'tunable' ? null : state.slice.meters.latency.write.p50;
 
 function showNext(led: Led): void {
   const { app, screen } = led;
