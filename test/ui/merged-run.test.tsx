@@ -46,7 +46,7 @@ test('a list: what was done in its own words, and what is judged with numbers of
   const { operations, meters } = house.state().slice;
   expect(meters.compared).toBeGreaterThan(3);
   expect(why).toHaveTextContent(`held, all ${meters.compared} times two copies could be compared`);
-  expect(why).toHaveTextContent(`Confirmed: ${operations.length} changes. Lost: none.`);
+  expect(why).toHaveTextContent(`Confirmed: ${operations.length} writes. Lost: none.`);
   expect(why).not.toHaveTextContent(/add 0|Every answer fits|keeps to the clock/);
   const ladder = await panel(house, 'ladder');
   expect(await within(ladder).findByText(/No order of answers is judged here/)).toBeVisible();

@@ -103,7 +103,7 @@ export const hiLatn: PaymentMessages = {
   },
   map: {
     account: (p) => `${p.name} ka account`,
-    open: 'baaki',
+    open: 'adhoore',
     swamped: 'overload',
     calls: (p) => `bina jawab: ${count(p.n)}`,
     asks: {

@@ -99,7 +99,7 @@ export const hi: PaymentMessages = {
   },
   map: {
     account: (p) => `${p.name} का खाता`,
-    open: 'बाक़ी',
+    open: 'अधूरे',
     swamped: 'ओवरलोड',
     calls: (p) => `बिना जवाब: ${count(p.n)}`,
     asks: {
