@@ -4,7 +4,7 @@
  */
 import { createStore } from 'zustand/vanilla';
 import { wasCut } from '../../../store/run/broken.ts';
-import { isVoted, ruleNow } from '../../../store/run/main-service.ts';
+import { isTuned, isVoted, ruleNow } from '../../../store/run/main-service.ts';
 import type { Micros } from '../../../engine/index.ts';
 import type { App } from '../../../store/state/app.ts';
 import type { State } from '../../../store/state/state.ts';
@@ -46,7 +46,8 @@ export function nextThing(app: App, screen: Screen, { shown }: Lead): Thing {
 export function priceOf(state: State, { took }: Lead): DailyPrice | null {
   const now = state.slice.meters.latency.write.p50;
   const voted = isVoted(ruleNow(state));
-  if (ruleNow(state) === 'tunable') return null;
+  // The sentence compares CP with AP.
+  if (isTuned(ruleNow(state))) return null;
   // The same number is still that of the run before.
   if (took === null || now === null || took.voted === voted || took.micros === now) return null;
   return voted
@@ -54,9 +55,9 @@ export function priceOf(state: State, { took }: Lead): DailyPrice | null {
     : { right: took.micros, quick: now, wasCut: false };
 }
 
-/** The price compares CP with AP, so it takes payments in one of them, and no cut in the whole run. */
+/** What takes the price of a rule: payments, and no cut in the whole run. */
 const tookSoFar = (state: State): Micros | null =>
-  wasCut(state) || ruleNow(state) === 'tunable' ? null : state.slice.meters.latency.write.p50;
+  wasCut(state) ? null : state.slice.meters.latency.write.p50;
 
 function showNext(led: Led): void {
   const { app, screen } = led;
