@@ -1,7 +1,7 @@
 /** What `check` found: an object a line for programs, sentences for people. */
 import type { Verdict } from '../engine/index.ts';
 import type { ExplainedOperation, Explanation } from '../records/explain.ts';
-import { LEVELS, verdictOf } from '../records/judge.ts';
+import { findingOf, LEVELS } from '../records/judge.ts';
 import type { JudgedRecord } from '../records/judge.ts';
 import { count } from '../words/format.ts';
 import type { JudgeMessages } from '../words/load-judge.ts';
@@ -52,6 +52,7 @@ function objectOf(judged: JudgedRecord, words: RecordMessages): object {
       ...(judged.isolation.holds !== undefined && { holds: judged.isolation.holds }),
       ...(judged.isolation.isUnproven && { holdsProven: false }),
     }),
+    ...(model === 'unchecked' && { unchecked: operations }),
     ...(judged.converges && { converges: judged.converges }),
     ...(judged.warnings.length > 0 && {
       warnings: judged.warnings.map((warning) => recordWarningText(words, warning)),
@@ -113,7 +114,7 @@ function linesOf(
 
 function summary(judged: readonly JudgedRecord[], words: RecordMessages): string {
   const of = (verdict: Verdict | 'broken'): string =>
-    count(judged.filter((one) => verdictOf(one) === verdict).length);
+    count(judged.filter((one) => findingOf(one) === verdict).length);
   const parts = { ok: of('ok'), violated: of('violated'), unknown: of('unknown') };
   return words.judged.all({ ...parts, broken: of('broken') });
 }

@@ -10,9 +10,13 @@ type Row = [name: string, text: string];
 /** Items of a list that are named one by one; `--json` has all. */
 const MOST_NAMED = 10;
 
-function firstOf(items: readonly string[], { findings }: CliWords): string {
-  const more = items.length - MOST_NAMED;
-  const named = items.slice(0, MOST_NAMED);
+export function firstOf(
+  items: readonly string[],
+  { findings }: CliWords,
+  most = MOST_NAMED,
+): string {
+  const more = items.length - most;
+  const named = items.slice(0, most);
   return (more > 0 ? [...named, findings.more({ n: count(more) })] : named).join('; ');
 }
 

@@ -4,6 +4,7 @@ import {
   createSimulation,
   firstElection,
   isAsShipped,
+  isRegisterAt,
   keptAsShipped,
   latencies,
   latestPartition,
@@ -57,7 +58,10 @@ export interface Report extends Findings {
     } | null;
   };
   readonly consistency: {
+    /** Of the keys that are registers; `ok` says nothing of the others. */
     readonly linearizable: Measures['verdict'];
+    /** Those others, CRDTs and payments, as `service/key`; absent where no client used one. */
+    readonly unchecked?: { readonly operations: number; readonly keys: readonly string[] };
     readonly violated: 0 | 1;
     readonly violations: number;
     readonly violationsByCause: Readonly<Record<CauseKind, number>>;
@@ -205,6 +209,7 @@ function consistencyOf(
     measures.violations.filter(({ cause }) => cause.kind === kind).length;
   return {
     linearizable: measures.verdict,
+    ...uncheckedOf(simulation),
     violated: measures.verdict === 'violated' ? 1 : 0,
     violations: measures.violations.length,
     violationsByCause: Object.fromEntries(CAUSES.map((kind) => [kind, byCause(kind)])) as Record<
@@ -219,6 +224,24 @@ function consistencyOf(
     caughtUpMs:
       convergedAt === null || repaired === null ? null : inMs(Math.max(0, convergedAt - repaired)),
   };
+}
+
+function uncheckedOf({ history, scenario }: Simulation): Pick<Report['consistency'], 'unchecked'> {
+  const keys: string[] = [];
+  let operations = 0;
+  for (const [service, settings] of Object.entries(scenario.services)) {
+    if (!settings.keys) continue;
+    const used = new Map<string, number>();
+    for (const { op, service: own } of history) {
+      if (own === service) used.set(op.key, (used.get(op.key) ?? 0) + 1);
+    }
+    for (const [key, count] of used) {
+      if (isRegisterAt(settings, key)) continue;
+      keys.push(`${service}/${key}`);
+      operations += count;
+    }
+  }
+  return operations === 0 ? {} : { unchecked: { operations, keys } };
 }
 
 function latencyOf(simulation: Simulation): Report['latencyMs'] {

@@ -41,10 +41,21 @@ export function sourceRun(what: string, words: CliWords): Source {
   if (what.includes('#') || /^\d+\.[A-Za-z0-9_-]*$/.test(what)) {
     const link = decodeLink(what);
     if (!link.ok) throw new UsageError(`${shortened(what)}: ${problemLine(words, link.problem)}`);
-    const { run, playhead } = link.value;
-    return { ...nowhere, run: { ...run, engineRevision: ENGINE_REVISION }, saved: playhead };
+    const { run, playhead, migrated } = link.value;
+    const warnings = migrationWarnings(migrated, words);
+    return {
+      ...nowhere,
+      run: { ...run, engineRevision: ENGINE_REVISION },
+      saved: playhead,
+      warnings,
+    };
   }
   return fileRun(what, words);
+}
+
+function migrationWarnings(migrated: true | undefined, { problems }: CliWords): Warning[] {
+  const { made, migrated: change } = problems.revisions;
+  return migrated ? [{ text: `${made({ newer: false })} ${change}`, place: '' }] : [];
 }
 
 /** A link is known again by its beginning; three dots say that it went on. */
@@ -70,14 +81,17 @@ function fileRun(path: string, words: CliWords): Source {
     const [first = '', ...others] = told;
     throw new UsageError(first, others);
   }
-  const { run, playhead, json } = read.file;
+  const { run, playhead, json, migrated } = read.file;
   return {
     run: { ...run, engineRevision: ENGINE_REVISION },
     saved: playhead ?? lastAnswerOf(run),
-    warnings: doubtsOfText(json).map((doubt) => ({
-      text: `${doubt.path}: ${forTerminal(doubtText(words.problems, doubt))}`,
-      place: `${place({ line: json.lineOf(doubt.path) })}: `,
-    })),
+    warnings: [
+      ...migrationWarnings(migrated, words),
+      ...doubtsOfText(json).map((doubt) => ({
+        text: `${doubt.path}: ${forTerminal(doubtText(words.problems, doubt))}`,
+        place: `${place({ line: json.lineOf(doubt.path) })}: `,
+      })),
+    ],
     place: (now, field) => {
       const line = lineOfField(read.file, now, field);
       return line === null ? '' : `${place({ line })}: `;

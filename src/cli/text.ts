@@ -1,7 +1,7 @@
 /** The same results for people: a few lines, no table wider than a terminal. */
 import { BUILT_IN } from '../engine/index.ts';
 import type { CliWords } from '../words/cli/index.ts';
-import { differenceRows, findingRows, reasonRows } from './findings-text.ts';
+import { differenceRows, findingRows, firstOf, reasonRows } from './findings-text.ts';
 import type { Many } from './many.ts';
 import type { Report } from './report.ts';
 
@@ -65,9 +65,13 @@ export function reportText(report: Report, words: CliWords): string {
         : `${share(availability.overall)}; ${places}`,
     ],
     [say.story, story(report, words)],
+    ...uncheckedRows(report, words),
     [
       say.stale,
-      say.staleAre({ reads: count(consistency.staleReads), lost: count(consistency.lostWrites) }),
+      say.staleAre({
+        reads: isAllUnchecked(report) ? say.unchecked : count(consistency.staleReads),
+        lost: count(consistency.lostWrites),
+      }),
     ],
     [say.agree, caughtUp(consistency, words)],
     ...findingRows(report, words),
@@ -97,7 +101,7 @@ function defaults(
   return [[report.defaults, own === '' ? report.asShipped : report.asShippedExcept({ own })]];
 }
 
-/** How long the copies took after the last repair; without one, since when they are alike. */
+/** How long the replicas took after the last repair; without one, since when they are alike. */
 function caughtUp(
   { convergedAtMs, caughtUpMs, eventual }: Report['consistency'],
   words: CliWords,
@@ -110,10 +114,29 @@ function caughtUp(
     : words.report.agreeAfter({ millis: String(Math.round(caughtUpMs)) });
 }
 
+const isAllUnchecked = ({ consistency, operations }: Report): boolean =>
+  consistency.unchecked?.operations === operations.invoked;
+
+/** The keys that the verdict says nothing of. */
+function uncheckedRows(
+  { consistency: { unchecked } }: Report,
+  words: CliWords,
+): [string, string][] {
+  if (!unchecked) return [];
+  const what = { n: count(unchecked.operations), keys: firstOf(unchecked.keys, words, 3) };
+  return [[words.report.unchecked, words.report.uncheckedAre(what)]];
+}
+
 /** The verdict, with the causes of what broke it. */
-function story({ consistency, operations }: Report, words: CliWords): string {
-  if (operations.invoked === 0) return words.report.verdicts.none;
-  const { ok, violated, unknown } = words.report.verdicts;
+function story(report: Report, words: CliWords): string {
+  const { consistency, operations } = report;
+  const { none, noRegisters, okInPart, violated, unknown } = words.report.verdicts;
+  if (operations.invoked === 0) return none;
+  if (isAllUnchecked(report)) return noRegisters;
+  const { unchecked } = consistency;
+  const ok = unchecked
+    ? okInPart({ n: count(operations.invoked - unchecked.operations) })
+    : words.report.verdicts.ok;
   const verdict = { ok, violated: violated({ count: count(consistency.violations) }), unknown };
   const causes = Object.entries(consistency.violationsByCause)
     .filter(([, number]) => number > 0)
@@ -127,6 +150,7 @@ const SHOWN = [
   'availability.worstPlace',
   'consistency.violated',
   'consistency.violations',
+  'consistency.unchecked.operations',
   'consistency.staleReads',
   'consistency.lostWrites',
   'consistency.converged',

@@ -106,6 +106,7 @@ export type { InvariantResult } from './scenario/invariants-of.ts';
 export { Audit, hasAccounts } from './scenario/audit.ts';
 export type { SpentCredit } from './scenario/money.ts';
 export { Leadership } from './measure/leadership.ts';
+export { migratedRun } from './scenario/migrate.ts';
 export { skippedIn } from './scenario/skipped.ts';
 export { latencies, quantile } from './measure/latency.ts';
 

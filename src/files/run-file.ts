@@ -5,6 +5,7 @@
 import {
   ENGINE_REVISION,
   LIMITS,
+  migratedRun,
   parseRun,
   parseScenario,
   resolveScenario,
@@ -25,6 +26,8 @@ export interface RunFile {
   readonly playhead: Micros | null;
   /** As it was written, in the clean spelling. */
   readonly json: Json;
+  /** It is of an earlier engine, and had to be changed to run on this one. */
+  readonly migrated?: true;
 }
 
 export type ReadRunFile =
@@ -61,7 +64,11 @@ export function readRunFile(text: string): ReadRunFile {
     ...read.value,
     value: playhead === null ? whole : without('playhead', whole),
   });
-  if (run.ok) return { ok: true, file: { run: withPlainTimes(run.value), playhead, json } };
+  if (run.ok) {
+    const file: RunFile = { run: withPlainTimes(run.value), playhead, json };
+    const isMigrated = migratedRun(json.value) !== json.value;
+    return { ok: true, file: isMigrated ? { ...file, migrated: true } : file };
+  }
   const located = (problem: Problem): Problem => ({
     ...problem,
     parameters: { ...problem.parameters, line: json.lineOf(problem.path) },
@@ -73,7 +80,7 @@ export function readRunFile(text: string): ReadRunFile {
 
 /** A file that is sound is taken as it is; only one that is not is respelled, and read again. */
 function asMeant(written: Json): { json: Json; run: ReturnType<typeof parseRun> } {
-  const parse = (json: Json) => (isRun(json) ? parseRun(json.value) : freshRun(json));
+  const parse = (json: Json) => (isRun(json) ? parseRun(migratedRun(json.value)) : freshRun(json));
   const run = parse(written);
   if (run.ok && isResolvable(run.value)) return { json: written, run };
   const value = (isRun(written) ? respelledRun : respelledScenario)(written.value);
@@ -89,7 +96,7 @@ const isResolvable = (run: Run): boolean =>
 /** With the path of each as it stands in the file; those of a run's own fields come one by one. */
 function problemsIn(json: Json): readonly Problem[] {
   if (!isRun(json)) return isGroup(json.value) ? scenarioProblems(json.value) : [];
-  const { scenario } = json.value as { readonly scenario: unknown };
+  const { scenario } = migratedRun(json.value) as { readonly scenario: unknown };
   if (!isGroup(scenario)) return [];
   return scenarioProblems(scenario).map((problem) => ({
     ...problem,

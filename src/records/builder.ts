@@ -9,7 +9,15 @@ import { compareAnswers, spelledOut, withWholeSteps } from './answers.ts';
 import { beginnings } from './initial.ts';
 import type { Beginning } from './initial.ts';
 import { RECORD_LIMITS } from './limits.ts';
-import { inferModel, isTransaction, misfit, misfitFirst, MODELS, OPERATIONS } from './models.ts';
+import {
+  inferModel,
+  isUnchecked,
+  isTransaction,
+  misfit,
+  misfitFirst,
+  MODELS,
+  OPERATIONS,
+} from './models.ts';
 import type { Origin } from './models.ts';
 import { RecordError, shown } from './problem.ts';
 import { saysAbsent } from './status.ts';
@@ -176,7 +184,7 @@ export class HistoryBuilder {
       throw new RecordError('unsuited', line, { f: 'init', expected, found: shown(first) });
     }
     const isFit = (each: RecordedModel): boolean =>
-      each !== 'merging' &&
+      !isUnchecked(each) &&
       (!isUntimed || isTransactional(each)) &&
       events.every((event) => misfit(each, event) === null);
     return {

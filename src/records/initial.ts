@@ -114,6 +114,7 @@ function beginningsOf(model: RecordedModel, events: readonly RecordedEvent[]): r
     case 'cas-jepsen':
     case 'cas-strict':
     case 'mutex':
+    case 'unchecked':
     case 'merging':
     default:
       return [null];

@@ -32,11 +32,13 @@ import {
   explainUnproven,
 } from './explain.ts';
 import type { Explanation } from './explain.ts';
+import { isUnchecked } from './models.ts';
 import { RecordError } from './problem.ts';
 import type { RecordProblem } from './problem.ts';
 import { broken } from './record.ts';
 import type { ReadRecord } from './record.ts';
 import { answerWarnings, convergentModel, isAnswered } from './reservations.ts';
+import { warning } from './warnings.ts';
 import type { RecordWarning } from './warnings.ts';
 
 /** Read committed, read atomic, causal: each asks for all that the one before it does. */
@@ -89,7 +91,7 @@ export interface RecordOptions extends JudgeOptions {
 export function judgeRecord(record: ReadRecord, options: RecordOptions = {}): JudgedRecord {
   if (record.kind === 'broken') return record;
   if (record.kind === 'transactions') return judgeSessions(record);
-  if (record.history.model === 'merging') return unjudged(record);
+  if (isUnchecked(record.history.model)) return unjudged(record);
   const judged = options.causal ? judgeCausal(record, options) : judgeHistory(record, options);
   if (judged.kind !== 'history' || judged.judgement.verdict !== 'ok') return judged;
   if (isAnswered(record.history) || record.isDeclared) return judged;
@@ -151,13 +153,18 @@ function explanationOf(history: RecordedHistory, judgement: AnyJudgement): Expla
   return { ...proof, operations: members, flaw: flaw ?? proof.flaw };
 }
 
-/** No order of all operations is promised, and none is looked for. */
+/**
+ * No order of all operations is promised, and none is looked for. As for the live check, `unchecked` operations
+ * are no violation, and a warning counts them. A `merging` history stays undecided, as it was released.
+ */
 function unjudged({ id, line, history, warnings }: Whole): JudgedRecord {
   const { model, init, events } = history;
+  const isMerging = model === 'merging';
+  const operations = operationsOf(events).length;
   const judgement = {
     model,
-    verdict: 'unknown',
-    operations: operationsOf(events).length,
+    verdict: isMerging ? 'unknown' : 'ok',
+    operations,
     firstBad: null,
     witness: null,
     steps: 0,
@@ -166,7 +173,7 @@ function unjudged({ id, line, history, warnings }: Whole): JudgedRecord {
     kind: 'history',
     id,
     line,
-    why: 'merges',
+    why: isMerging ? 'merges' : null,
     init,
     assumed: null,
     judgement,
@@ -175,7 +182,7 @@ function unjudged({ id, line, history, warnings }: Whole): JudgedRecord {
     explanation: null,
     badLine: null,
     converges: null,
-    warnings,
+    warnings: isMerging ? warnings : [...warnings, warning('not-registers', { n: operations })],
   };
 }
 
@@ -311,6 +318,10 @@ export function verdictOf(judged: JudgedRecord): Verdict | 'broken' {
   if (judged.kind === 'history') return judged.judgement.verdict;
   return worst(Object.values(judged.verdicts));
 }
+
+/** For people: a history that nothing checked is not counted among those that hold. */
+export const findingOf = (judged: JudgedRecord): Verdict | 'broken' =>
+  judged.kind === 'history' && isUnchecked(judged.judgement.model) ? 'unknown' : verdictOf(judged);
 
 /** A violation anywhere, else anything unknown. */
 function worst(verdicts: readonly Verdict[]): Verdict {

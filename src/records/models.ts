@@ -44,8 +44,13 @@ export const OPERATIONS: Readonly<Record<RecordedModel, Readonly<Record<string, 
   counter: { add: carries('number'), read: carries('anything', 'number') },
   'eventual-set': { add: READ, broadcast: READ, read: carries('anything', 'list') },
   'eventual-counter': { add: carries('number'), read: carries('anything', 'number') },
+  unchecked: { read: READ, update: READ },
   merging: { read: READ, update: READ },
 };
+
+/** Models that no checker applies to. */
+export const isUnchecked = (model: string): model is 'unchecked' | 'merging' =>
+  model === 'unchecked' || model === 'merging';
 
 /** What the state before the first event is; of the others it may be anything. */
 const FIRST: Partial<Record<RecordedModel, Shape>> = {

@@ -2,10 +2,10 @@
  * What the clients of a run saw, one history per service, model `update-register`: a write carries its
  * version's id; an update's invoke the id it would make, its ok `[seen, made]`; info may take effect
  * from any state, at any later time, or never. A declined update stands as what it asserts: a read of
- * what it saw. Payments and orders are no registers, and their service changes them too: as for the live
- * check their answers assert no version, so an update is a write.
+ * what it saw. CRDTs and payments are no registers, and the live check passes over them: they get a history
+ * of their own, model `unchecked`.
  */
-import { INITIAL, isRegisterAt, mergesAt, readAs } from '../engine/index.ts';
+import { INITIAL, isRegisterAt, readAs } from '../engine/index.ts';
 import type {
   Micros,
   OperationRecord,
@@ -30,9 +30,9 @@ export function runText(seen: Seen, format: WrittenFormat, updates = false): str
   );
 }
 
-/** It has no words for what merges. */
+/** It has no words for what is no register. */
 const forJepsen = (history: TimedHistory): TimedHistory =>
-  history.model === 'merging' ? history : asTransactions(history);
+  history.model === 'unchecked' ? history : asTransactions(history);
 
 /**
  * The same as transactions, which Jepsen's Elle judges as they are: an update reads and writes. Nil is what
@@ -67,22 +67,19 @@ export function runHistories(seen: Seen): TimedHistory[] {
   return used.length > 0 ? used : all.slice(0, 1);
 }
 
-/** Keys that merge are no registers, and have a history of their own. */
+/** Keys that are no registers have a history of their own. */
 function historiesOf(seen: Seen, service: string, settings: ServiceSettings): TimedHistory[] {
   const { scenario, run } = seen;
   const own = seen.history.filter((record) => record.service === service);
   const keys = [...new Set(own.map(({ op }) => op.key))];
-  const merging = new Set(keys.filter((key) => mergesAt(settings, key)));
   const registers = new Set(keys.filter((key) => isRegisterAt(settings, key)));
-  const part = (merges: boolean): Seen => {
-    return { scenario, run, history: own.filter(({ op }) => merging.has(op.key) === merges) };
+  const part = (checked: boolean): Seen => {
+    return { scenario, run, history: own.filter(({ op }) => registers.has(op.key) === checked) };
   };
-  const merged = historyOf(part(true), service, (record) => mergedEvents(record, settings));
+  const rest = historyOf(part(false), service, (record) => uncheckedEvents(record, settings));
   return [
-    historyOf(part(false), service, (record) =>
-      fileEvents(record, registers.has(record.op.key) ? record.seen : undefined),
-    ),
-    { ...merged, id: `${merged.id}/merging`, model: 'merging', init: null },
+    historyOf(part(true), service, fileEvents),
+    { ...rest, id: `${rest.id}/unchecked`, model: 'unchecked', init: null },
   ];
 }
 
@@ -111,7 +108,7 @@ function historyOf(
 }
 
 /** What was asked for, and what was shown then: versions have no one order to be told by. */
-function mergedEvents(record: OperationRecord, service: ServiceSettings): Events {
+function uncheckedEvents(record: OperationRecord, service: ServiceSettings): Events {
   const { op, process, outcome, reply } = record;
   const { key } = op;
   const f = op.f === 'read' ? 'read' : 'update';
@@ -125,8 +122,8 @@ function mergedEvents(record: OperationRecord, service: ServiceSettings): Events
   return [invoke, { process, type, f, value, key }];
 }
 
-function fileEvents(record: OperationRecord, seen: OperationRecord['seen']): Events {
-  const { op, process, outcome } = record;
+function fileEvents(record: OperationRecord): Events {
+  const { op, process, outcome, seen } = record;
   const { key } = op;
   const isAnswered = outcome === 'ok' || outcome === 'declined';
   const isRead =

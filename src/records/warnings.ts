@@ -12,6 +12,7 @@ export type RecordWarningKind =
   | 'no-reads'
   | 'nil-reads'
   | 'unchecked'
+  | 'not-registers'
   | 'behind';
 
 export interface RecordWarning {

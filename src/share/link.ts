@@ -52,6 +52,8 @@ export interface Link {
   readonly shown: NonNullable<Scenario['shown']> | null;
   /** The lesson that the run is part of. */
   readonly lesson: LessonPlace | null;
+  /** One of its runs is of an earlier engine, and had to be changed to run on this one. Never encoded. */
+  readonly migrated?: true;
 }
 
 /** What a link need not say, as every link reads that does not say it. */
@@ -183,9 +185,13 @@ function fromTuple(tuple: readonly unknown[]): Decoded {
   if (!numbers.ok) return numbers;
   const title = readText('title', field('title'));
   if (!title.ok) return title;
-  const run = readRun(packed);
+  const found: { migrated?: true } = {};
+  const onMigrated = (): void => {
+    found.migrated = true;
+  };
+  const run = readRun(packed, onMigrated);
   if (!run.ok) return run;
-  const first = { run: run.value, packed };
+  const first = { run: run.value, packed, onMigrated };
   const branches = readBranches(field('branches'), first);
   if (!branches.ok) return branches;
   const compare = readCompared(field('compare'), first);
@@ -209,6 +215,7 @@ function fromTuple(tuple: readonly unknown[]): Decoded {
     lock: LOCKS[lock]!,
     shown: keys[shown.value - 1] ?? null,
     lesson: lesson.value,
+    ...found,
   };
   return { ok: true, value };
 }

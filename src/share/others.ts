@@ -26,6 +26,11 @@ export interface First {
   readonly packed: PackedRun;
 }
 
+/** The same while a link is read. */
+interface FirstRead extends First {
+  readonly onMigrated: () => void;
+}
+
 /** Most others that a link takes: systems beside the one on screen, and branches. */
 export const COMPARED_MAX = 2;
 export const BRANCHES_MAX = 16;
@@ -57,7 +62,7 @@ function packOther(run: Run, first: First): Read<readonly unknown[]> {
   return { ok: true, value };
 }
 
-function readOther(fields: readonly unknown[], first: First): Read<Run> {
+function readOther(fields: readonly unknown[], first: FirstRead): Read<Run> {
   const [shared = 0, interventions = 0, mode = 0, settings = 0, seed = 0, scenario = 0] = fields;
   const known = first.run.interventions;
   const hands = readNumber('interventions', shared, known.length);
@@ -72,7 +77,7 @@ function readOther(fields: readonly unknown[], first: First): Read<Run> {
     ...(scenario !== 0 && { scenario: typeof scenario === 'number' ? scenario - 1 : scenario }),
   };
   const judged = scenario === 0 ? first.run.scenario : undefined;
-  return readRun(packed, known.slice(0, hands.value), judged);
+  return readRun(packed, first.onMigrated, known.slice(0, hands.value), judged);
 }
 
 /** 0 = none. */
@@ -80,7 +85,7 @@ export function packCompared(runs: readonly Run[], first: First): Read<unknown> 
   return packAll('compare', runs, COMPARED_MAX, (run) => packOther(run, first));
 }
 
-export function readCompared(field: unknown, first: First): Read<readonly Run[]> {
+export function readCompared(field: unknown, first: FirstRead): Read<readonly Run[]> {
   return readAll('compare', field, COMPARED_MAX, (fields) => readOther(fields, first));
 }
 
@@ -95,7 +100,7 @@ export function packBranches(branches: readonly LinkBranch[], first: First): Rea
   });
 }
 
-export function readBranches(field: unknown, first: First): Read<readonly LinkBranch[]> {
+export function readBranches(field: unknown, first: FirstRead): Read<readonly LinkBranch[]> {
   return readAll('branches', field, BRANCHES_MAX, ([left = 0, shown = 0, text = 0, ...fields]) => {
     const leftAt = readNumber('leftAt', left);
     if (!leftAt.ok) return leftAt;

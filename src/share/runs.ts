@@ -3,6 +3,7 @@ import {
   MODES,
   BUILT_IN,
   checkRunReferences,
+  migratedRun,
   parseRun,
   parseRunOf,
   resolveScenario,
@@ -82,13 +83,17 @@ function scenarioField(scenario: Run['scenario']): number | Scenario {
   return BUILT_IN.findIndex(({ name }) => name === scenario);
 }
 
-/** `begun`: hands that come before the packed ones; `judged`: its scenario, where that was read before. */
+/**
+ * `onMigrated`: called if it had to be changed to run on this engine. `begun`: hands that come before the packed
+ * ones. `judged`: its scenario, where that was read before.
+ */
 export function readRun(
   packed: PackedRun,
+  onMigrated: () => void,
   begun: readonly Intervention[] = [],
   judged?: Run['scenario'],
 ): Read<Run> {
-  const bare = readBare(packed, judged);
+  const bare = readBare(packed, onMigrated, judged);
   if (!bare.ok) return bare;
   const scenario = scenarioOf(bare.value);
   if (!scenario.ok) return scenario;
@@ -114,7 +119,7 @@ function checked({ scenario, ...rest }: Run): Read<Run> {
 }
 
 /** The run without its interventions: their ids are positions in the scenario it resolves to. */
-function readBare(packed: PackedRun, judged?: Run['scenario']): Read<Run> {
+function readBare(packed: PackedRun, onMigrated: () => void, judged?: Run['scenario']): Read<Run> {
   let { scenario } = packed;
   if (typeof scenario === 'number') {
     const id = scenario;
@@ -130,14 +135,18 @@ function readBare(packed: PackedRun, judged?: Run['scenario']): Read<Run> {
   const mode = typeof code === 'number' && code !== 0 ? MODES[code - 1] : undefined;
   if (code !== 0 && mode === undefined)
     return refused('unknown-reference', 'mode', { what: 'mode' });
-  const rest = {
+  const written = {
+    scenario,
     ...(mode === undefined ? {} : { mode }),
     settings,
     seed: packed.seed,
     interventions: [],
     engineRevision: packed.engineRevision,
   };
-  const run = judged === undefined ? parseRun({ scenario, ...rest }) : parseRunOf(judged, rest);
+  const whole = migratedRun(written);
+  if (whole !== written) onMigrated();
+  const { scenario: _, ...rest } = whole;
+  const run = judged === undefined ? parseRun(whole) : parseRunOf(judged, rest);
   return run.ok ? run : refusedRun(run.problem);
 }
 

@@ -2,8 +2,8 @@
 import type { RevisionMessages } from './revisions/en.ts';
 
 /**
- * `newer`, `same` (to the last event what it was): 1 = yes. `now`, `was`: micros of the first contradiction,
- * absent = none. `differences`: names of what the engine does otherwise since, a blank between them.
+ * `newer`, `migrated`, `same` (to the last event what it was): 1 = yes. `now`, `was`: micros of the first
+ * violation, absent = none. `differences`: names of what the engine does otherwise since, a blank between them.
  */
 export type Replay = Readonly<Record<string, string | number>>;
 
@@ -13,9 +13,10 @@ export function revisionText(words: RevisionMessages, replay: Replay): string {
   const names = Object.entries(words.differences);
   const since = String(replay['differences']).split(' ');
   const differences = names.flatMap(([name, told]) => (since.includes(name) ? [told] : []));
-  if (replay['same'] === 1) return `${words.made({ newer })} ${words.same}`;
+  const made = words.made({ newer }) + (replay['migrated'] === 1 ? ` ${words.migrated}` : '');
+  if (replay['same'] === 1) return `${made} ${words.same}`;
   return [
-    words.made({ newer }),
+    made,
     words.replayed({ now: at('now'), was: at('was') }),
     ...(differences.length === 0 ? [] : [words.since({ differences })]),
   ].join(' ');

@@ -244,7 +244,7 @@ test('a run’s history says what nobody can judge, and leaves out no register',
       judged.map((one) => one.kind === 'history' && [one.judgement.model, verdictOf(one), one.why]),
     ).toEqual([
       [format === 'edn' ? 'rw-register' : 'update-register', 'ok', null],
-      ['merging', 'unknown', 'merges'],
+      ['unchecked', 'ok', null],
     ]);
   }
 });

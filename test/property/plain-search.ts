@@ -34,7 +34,7 @@ function transaction(
 /** One whose answers its state decides. */
 export type PlainModel = Exclude<
   RecordedModel,
-  'unordered-queue' | 'merging' | 'eventual-set' | 'eventual-counter'
+  'unordered-queue' | 'unchecked' | 'merging' | 'eventual-set' | 'eventual-counter'
 >;
 
 /** Every model as the object it promises to be. */

@@ -1,6 +1,7 @@
 /** `check` on a run's exported history says what the live check said, whatever the scenario. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { simulateRun } from '../../src/cli/report.ts';
 import {
   BUILT_IN,
   createSimulation,
@@ -39,18 +40,27 @@ const FORMS = [
   ['edn', true],
 ] as const;
 
-/** In each form: the verdict on its registers. What merges is judged neither here nor live. */
-const checked = (simulation: Simulation): readonly string[] =>
+/** In each form: the verdict on all its histories, and how many operations that does not cover. */
+const checked = (simulation: Simulation) =>
   FORMS.map(([format, updates]) => {
-    const verdicts = read(runText(simulation, format, updates)).flatMap((record) => {
+    const judgements = read(runText(simulation, format, updates)).map((record) => {
       const judged = judgeRecord(record, { explained: false });
       if (judged.kind !== 'history') throw new Error(JSON.stringify(judged));
-      return judged.why === 'merges' ? [] : [judged.judgement.verdict];
+      return judged.judgement;
     });
-    return verdicts.includes('violated')
-      ? 'violated'
-      : (verdicts.find((one) => one !== 'ok') ?? 'ok');
+    const verdicts = judgements.map(({ verdict }) => verdict);
+    return {
+      verdict: verdicts.includes('violated')
+        ? 'violated'
+        : (verdicts.find((one) => one !== 'ok') ?? 'ok'),
+      unchecked: judgements
+        .filter(({ model }) => model === 'unchecked')
+        .reduce((sum, { operations }) => sum + operations, 0),
+    };
   });
+
+const inAllForms = (verdict: string, unchecked: number) =>
+  FORMS.map(() => ({ verdict, unchecked }));
 
 const live = new Set<string>();
 
@@ -70,19 +80,20 @@ test.each(CASES)('%s', (_, run, { fibres }) => {
         { kind: 'cut', at, fibres: cut },
         { kind: 'heal', at: at + lasts, fibres: cut },
       ];
-      const simulation = createSimulation({ ...run, seed, interventions });
-      simulation.runUntil(process.env['PROVE'] ? 60 * SECOND : 5 * SECOND);
-      const { verdict } = simulation.measures();
-      live.add(verdict);
-      expect(checked(simulation)).toEqual(FORMS.map(() => verdict));
+      const until = process.env['PROVE'] ? 60 * SECOND : 5 * SECOND;
+      const { simulation, report } = simulateRun({ ...run, seed, interventions }, until);
+      const { linearizable, unchecked } = report.consistency;
+      live.add(linearizable);
+      if (unchecked) live.add('unchecked');
+      expect(checked(simulation)).toEqual(inAllForms(linearizable, unchecked?.operations ?? 0));
     }),
     { numRuns: RUNS, endOnFailure: true },
   );
 });
 
-test('the runs were of every scenario, and of both verdicts', () => {
+test('the runs were of every scenario, of both verdicts, and of keys that are not checked', () => {
   expect(new Set(CASES.map(([, run]) => run.scenario)).size).toBe(BUILT_IN.length);
-  expect([...live].sort()).toEqual(['ok', 'violated']);
+  expect([...live].sort()).toEqual(['ok', 'unchecked', 'violated']);
 });
 
 test('payments one after the other are no lost update', () => {
@@ -98,7 +109,7 @@ test('payments one after the other are no lost update', () => {
   const simulation = createSimulation({ ...PLAIN, scenario: 'upi', interventions });
   simulation.runUntil(6 * SECOND);
   expect(simulation.history.map(({ outcome }) => outcome)).toEqual(['ok', 'ok', 'ok']);
-  expect(checked(simulation)).toEqual(['ok', 'ok', 'ok']);
+  expect(checked(simulation)).toEqual(inAllForms('ok', 3));
 });
 
 test('orders that their bank changes in between are no values from nowhere', () => {
@@ -108,7 +119,7 @@ test('orders that their bank changes in between are no values from nowhere', () 
   const made = new Set([INITIAL, ...history.map(({ id }) => id)]);
   const orders = history.filter(({ service }) => service.startsWith('orders'));
   expect(orders.some(({ seen }) => seen && !made.has(seen.id))).toBe(true);
-  expect(checked(simulation)).toEqual(['ok', 'ok', 'ok']);
+  expect(checked(simulation)).toEqual(inAllForms('ok', history.length));
   const { rungs } = toldOfRun(history, scenario, { due: false, converged: true, forgotten: [] });
   expect(Object.values(rungs).map(({ verdict }) => verdict)).not.toContain('violated');
 });
@@ -117,7 +128,7 @@ test.each(BUILT_IN.map(({ name }) => name))(
   '%s: a run without operations is readable',
   (scenario) => {
     const simulation = createSimulation({ ...PLAIN, scenario });
-    expect(checked(simulation)).toEqual(['ok', 'ok', 'ok']);
+    expect(checked(simulation)).toEqual(inAllForms('ok', 0));
     expect(judgeRecord(read(runText(simulation, 'edn'))[0]!)).toMatchObject({
       warnings: [{ kind: 'no-answers' }],
     });

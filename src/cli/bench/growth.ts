@@ -16,6 +16,11 @@ const SMALL = 5000;
 const TIMES = 10;
 const ROUNDS = 3;
 
+/** What `--model` takes. `causal` is another question about a history of registers. */
+type Model = JudgedModel | 'causal';
+const MODELS: readonly Model[] = [...JUDGED_MODELS, 'causal'];
+const dataOf = (model: Model): JudgedModel => (model === 'causal' ? 'register' : model);
+
 /** Without our header: the initial values are inferred, as for anybody's file. */
 function textOf(model: JudgedModel, events: number, seed: number): string {
   // Transfers are not unique: those that were never answered soon leave a bank undecided.
@@ -23,13 +28,16 @@ function textOf(model: JudgedModel, events: number, seed: number): string {
   return writeHistories([history], 'edn').replace(/^;;.*\n/, '');
 }
 
-function costOf(model: JudgedModel, texts: readonly string[]) {
+function costOf(model: Model, texts: readonly string[]) {
+  const options = { causal: model === 'causal' };
   const profiler = new GCProfiler();
   profiler.start();
   const [heap, cpu] = [getHeapStatistics().used_heap_size, process.cpuUsage()];
   const verdicts = texts.flatMap((text) => {
-    const reader = new RecordReader({ name: model, format: null, model });
-    return [...reader.push(text), ...reader.end()].map((one) => verdictOf(judgeRecord(one)));
+    const reader = new RecordReader({ name: model, format: null, model: dataOf(model) });
+    return [...reader.push(text), ...reader.end()].map((one) =>
+      verdictOf(judgeRecord(one, options)),
+    );
   });
   const { user, system } = process.cpuUsage(cpu);
   const kept = getHeapStatistics().used_heap_size - heap;
@@ -49,9 +57,9 @@ function costOf(model: JudgedModel, texts: readonly string[]) {
 export function checkGrowth(): Row {
   const details: Record<string, number> = {};
   const undecided = new Set<string>();
-  for (const model of JUDGED_MODELS) {
-    const small = Array.from({ length: TIMES }, (_, at) => textOf(model, SMALL, at + 1));
-    const large = [textOf(model, TIMES * SMALL, 1)];
+  for (const model of MODELS) {
+    const small = Array.from({ length: TIMES }, (_, at) => textOf(dataOf(model), SMALL, at + 1));
+    const large = [textOf(dataOf(model), TIMES * SMALL, 1)];
     // To warm up.
     costOf(model, small);
     const rounds = Array.from({ length: ROUNDS }, () => {

@@ -5,7 +5,7 @@
  */
 import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../engine/index.ts';
 
-export type JudgedModel = Exclude<RecordedModel, 'merging'>;
+export type JudgedModel = Exclude<RecordedModel, 'unchecked' | 'merging'>;
 
 export interface Workload {
   readonly events: number;

@@ -24,7 +24,9 @@ export type RecordedModel =
   /** They promise only that replicas converge, as Maelstrom's sets, broadcast and counters do. */
   | 'eventual-set'
   | 'eventual-counter'
-  /** Copies merge what others wrote: no one order explains its answers, and nothing here judges them. */
+  /** CRDTs and payments of a simulated run: they are no registers, and the live check passes over them too. */
+  | 'unchecked'
+  /** CRDTs, as earlier releases exported them. */
   | 'merging';
 
 /** One line of a log. */

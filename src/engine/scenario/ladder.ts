@@ -1,11 +1,13 @@
 /** What a run's history says under each model and of its wallets, with what can be seen of the copies. */
 import { judgeDomain } from '../checker/domain/judge.ts';
-import type { DomainJudged } from '../checker/domain/judge.ts';
+import type { DomainJudged, Scope } from '../checker/domain/judge.ts';
 import { ladderOf } from '../checker/ladder.ts';
 import type { Ladder, LadderOptions } from '../checker/ladder.ts';
 import type { Copies } from '../checker/weak/agreement.ts';
+import { ByKey } from '../history/by-key.ts';
 import type { LostWrite, Measures } from '../measure/measures.ts';
 import type { Micros } from '../model.ts';
+import { isRegisterAt, mergesAt } from './acts.ts';
 import { settlingTime } from './settling.ts';
 import type { Faults, Simulation } from './simulation.ts';
 import type { Mode, Scenario } from './types.ts';
@@ -22,7 +24,21 @@ export function domainOfRun({
   history,
   scenario,
 }: Pick<Simulation, 'history' | 'scenario'>): DomainJudged {
-  return judgeDomain(history, (service, key) => scenario.services[service]?.initial[key] ?? 0);
+  const { services } = scenario;
+  const where = (holds: typeof isRegisterAt): Scope => {
+    const known = new ByKey<boolean>();
+    return ({ service, op: { key } }) => {
+      const found = known.get(service, key) ?? holds(services[service] ?? {}, key);
+      known.set(service, key, found);
+      return found;
+    };
+  };
+  return judgeDomain(history, (service, key) => services[service]?.initial[key] ?? 0, {
+    // A CRDT keeps both of two changes that began from one version.
+    doubleBooking: where(isRegisterAt),
+    // A payment or an order draws on an account elsewhere, not on what its own key holds.
+    overselling: where((service, key) => isRegisterAt(service, key) || mergesAt(service, key)),
+  });
 }
 
 /** A run as somebody sees it at a moment: the simulation itself, or a page that shows it. */

@@ -110,7 +110,7 @@ export function openKept(text: string, playhead: Micros): Link | null {
 }
 
 function asLink(file: RunFile): Opened {
-  const { run, playhead, json } = file;
+  const { run, playhead, json, migrated } = file;
   const scenario = resolveScenario(run);
   if (!scenario.ok) {
     const { problem } = scenario;
@@ -119,7 +119,12 @@ function asLink(file: RunFile): Opened {
     return refusal('file', { ...problem, parameters }, json.value);
   }
   const last = run.interventions.reduce((end, act) => Math.max(end, act.at), CURTAIN);
-  const link = { ...UNSAID, run, playhead: Math.min(playhead ?? last, RUN_END) };
+  const link = {
+    ...UNSAID,
+    run,
+    playhead: Math.min(playhead ?? last, RUN_END),
+    ...(migrated && { migrated }),
+  };
   const written = writtenScenario(run);
   const [first, ...others] = [
     ...doubtsOfText(json),
@@ -146,6 +151,7 @@ export function replayNotice(link: Link, state: State): Notice | null {
       newer: engineRevision > ENGINE_REVISION ? 1 : 0,
       same: link.prefixHash === state.slice.prefixHash ? 1 : 0,
       differences: differencesSince(engineRevision, state.scenario, interventions).join(' '),
+      ...(link.migrated && { migrated: 1 }),
       ...(now === undefined ? {} : { now }),
       ...(was === null ? {} : { was }),
     },

@@ -6,12 +6,14 @@ import { spokenBy } from '../files/spoken.ts';
 import { CURTAIN } from '../run/first-run.ts';
 import type { Session } from '../run/session.ts';
 import type { State } from '../state/state.ts';
+import { SkippedRequests } from './skipped-requests.ts';
 import type { Workshop } from './workshop.ts';
 
 export class Arrival {
   private readonly store: StoreApi<State>;
   private readonly session: Session;
   private readonly workshop: () => Workshop | null;
+  private readonly skipped: SkippedRequests;
   /** With the run that was made of it. */
   private pending: { readonly link: Link; readonly run: Run } | null = null;
   /** It is where somebody was before a reload. */
@@ -21,6 +23,7 @@ export class Arrival {
     this.store = store;
     this.session = session;
     this.workshop = workshop;
+    this.skipped = new SkippedRequests(store);
   }
 
   expect(link: Link, run: Run): void {
@@ -57,18 +60,21 @@ export class Arrival {
   /** Another run is wanted. */
   forget(): void {
     this.pending = null;
+    this.skipped.forget();
   }
 
   /** Once its moment is on screen: says so if it is not exactly what was sent, and plays on. */
   check(): void {
     const { store, session, pending } = this;
+    if (!pending) this.skipped.check();
     if (!pending || !session.settled) return;
     const { link, run } = pending;
     this.pending = null;
+    this.skipped.expect();
     const state = store.getState();
     // Somebody may have looked elsewhere or changed it on the way: that is not what was sent.
     const sent = state.run === run && session.playhead === link.playhead;
-    const notice = sent && this.workshop()?.replayNotice(link, state);
+    const notice = (sent || link.migrated) && this.workshop()?.replayNotice(link, state);
     if (notice) session.say(notice);
     else if (sent && this.returns) session.say({ key: 'restored', parameters: {} });
     if (link.playing) store.setState({ playing: true });

@@ -32,6 +32,7 @@ export function noticeText(words: Messages, notice: Notice): string {
     case 'link':
     case 'file':
     case 'otherRevision':
+    case 'skipped':
       return notices.notFetched;
     case 'undone':
       return notices.undone({ what: undoneText(words, notice) });

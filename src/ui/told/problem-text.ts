@@ -148,6 +148,11 @@ export const doubtedText = ({ words, problems }: Tongue, doubt: DoubtLike): stri
 export function openedText(tongue: Tongue, notice: Notice): string {
   const { problems, says } = tongue;
   if (notice.key === 'otherRevision') return revisionText(problems.revisions, notice.parameters);
+  if (notice.key === 'skipped') {
+    const { count: n, client, at } = notice.parameters;
+    const who = personName(tongue.words, String(client));
+    return problems.skipped({ n: Number(n), who, at: exactTime(Number(at)) });
+  }
   const { kind, others, ...parameters } = notice.parameters;
   if (others === undefined) {
     return problems[notice.key === 'link' ? 'link' : 'file']({

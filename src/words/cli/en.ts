@@ -34,7 +34,7 @@ export const en = {
     serve: 'Serves the page on this computer, and prints its address.',
     simulate: 'Runs a scenario, a saved run or a link.',
     check: 'Checks recorded histories for consistency.',
-    swarm: 'Searches random systems and faults for broken promises.',
+    swarm: 'Searches random systems and faults for broken guarantees.',
     systems: 'Measures the claims of the built-in systems.',
     schema: 'Prints the JSON Schema of scenario files.',
   },
@@ -67,7 +67,7 @@ export const en = {
     seedNotPrinted: (p: { seed: string }) =>
       `A scenario file holds no seed. Run it with --seed ${p.seed}.`,
     leftOut: (p: { n: string; end: string; last: string }) =>
-      `Left out: ${p.n} ${p.n === '1' ? 'act' : 'acts'} after ${p.end} s. --until ${p.last}s plays all.`,
+      `Left out: ${p.n} ${p.n === '1' ? 'intervention' : 'interventions'} after ${p.end} s. --until ${p.last}s plays all.`,
   },
   list: (p: { seconds: string; places: string; clients: string }) =>
     `${p.seconds} s, ${p.places} places, ${p.clients} clients`,
@@ -79,17 +79,17 @@ export const en = {
   },
   swarm: {
     result: (p: { runs: string; safety: string; liveness: string; seconds: string }) =>
-      `${p.runs} runs in ${p.seconds} s: ${p.safety} broke a safety promise, ${p.liveness} did not recover`,
+      `${p.runs} runs in ${p.seconds} s: ${p.safety} violated safety, ${p.liveness} violated liveness (did not recover)`,
     first: (p: { seed: string; promise: string; text: string }) =>
       `Seed ${p.seed} breaks ${p.promise}: ${p.text}`,
     otherProtocol: (p: { bug: string; protocol: string }) =>
-      `${p.bug} is a mistake of ${p.protocol}: leave out --protocol.`,
+      `${p.bug} is a bug of ${p.protocol}: leave out --protocol.`,
     found: (p: { seed: number; n: number }) => `found at seed ${p.seed}, in ${p.n} runs`,
     never: (p: { n: number }) => `not found in ${p.n} runs`,
     without: (p: { n: number; broken: number }) =>
       p.broken === 0
-        ? `without it ${p.n} runs keep every promise`
-        : `without it ${p.broken} of ${p.n} runs break a promise`,
+        ? `without it ${p.n} runs keep every guarantee`
+        : `without it ${p.broken} of ${p.n} runs break a guarantee`,
     noLink: 'This run is too large for a link.',
   },
   systems: {
@@ -120,13 +120,13 @@ export const en = {
     invariants: 'invariants',
     noBreach: 'no breach',
     breached: (p: { name: string; by: string; promised: boolean }) =>
-      `${p.name} breached (${p.by}), ${p.promised ? 'though promised' : 'not promised'}`,
+      `${p.name} breached (${p.by}), ${p.promised ? 'though guaranteed' : 'not guaranteed'}`,
     leader: 'leader',
     leaderIs: (p: { changes: string; ms: string }) =>
       `changes ${p.changes}; ${p.ms} ms without one`,
     differs: 'still differs',
     differences: {
-      retries: 'a write that is sent again is done once here; the original does it again',
+      retries: 'a retried write takes effect once here; the original applies it again',
     },
     skipped: (p: { n: string; requests: string }) =>
       `Skipped ${p.n} ${p.n === '1' ? 'request' : 'requests'}, since a client waits for one answer at a time: ${p.requests}. Send them later, or from other clients.`,
@@ -160,26 +160,31 @@ export const en = {
       failed: string;
       unknown: string;
     }) => `${p.all}: ok ${p.ok}, declined ${p.declined}, failed ${p.failed}, unknown ${p.unknown}`,
-    answered: 'answered',
-    nothingAsked: 'nothing asked',
-    story: 'one story',
+    answered: 'availability',
+    nothingAsked: 'no requests',
+    story: 'consistency',
     verdicts: {
-      none: 'nobody asked anything',
-      ok: 'every answer fits one story (linearizable)',
+      none: 'no operations to check',
+      noRegisters: 'not checked for linearizability: no operation was on a register',
+      ok: 'linearizable (as if there were one copy)',
+      okInPart: (p: { n: string }) => `linearizable on the registers only (operations: ${p.n})`,
       violated: (p: { count: string }) =>
-        `violated: ${p.count} ${p.count === '1' ? 'contradiction' : 'contradictions'}`,
-      unknown: 'not known',
+        `not linearizable: ${p.count} ${p.count === '1' ? 'violation' : 'violations'}`,
+      unknown: 'undecided',
     },
-    stale: 'out of date',
-    staleAre: (p: { reads: string; lost: string }) => `${p.reads} reads; lost ${p.lost} writes`,
-    agree: 'copies agree',
-    agreeAfter: (p: { millis: string }) => `caught up ${p.millis} ms after the repair`,
-    agreeSince: (p: { seconds: string }) => `on all that was written up to ${p.seconds} s`,
-    agreeNot: 'not by the end, though nothing stood in their way',
-    agreeNotYet: 'not decided: at the end they had not had the time, or the network',
-    read: 'read',
-    write: 'write',
-    latency: (p: { median: string; p99: string }) => `median ${p.median}, 99 % within ${p.p99}`,
+    unchecked: 'not checked',
+    uncheckedAre: (p: { n: string; keys: string }) =>
+      `${p.n} ${p.n === '1' ? 'operation' : 'operations'} on CRDTs or payments, which are not registers (${p.keys})`,
+    stale: 'stale reads',
+    staleAre: (p: { reads: string; lost: string }) => `${p.reads}; lost writes: ${p.lost}`,
+    agree: 'convergence',
+    agreeAfter: (p: { millis: string }) => `replicas converged ${p.millis} ms after the repair`,
+    agreeSince: (p: { seconds: string }) => `replicas agree on all writes up to ${p.seconds} s`,
+    agreeNot: 'replicas still differ at the end, though the network was whole',
+    agreeNotYet: 'undecided: the run ended during a fault, or too soon after one',
+    read: 'read latency',
+    write: 'write latency',
+    latency: (p: { median: string; p99: string }) => `p50 ${p.median}, p99 ${p.p99}`,
     messages: 'messages',
     messagesAre: (p: { sent: string; delivered: string; lost: string }) =>
       `${p.sent} sent, ${p.delivered} delivered, ${p.lost} lost`,

@@ -31,7 +31,7 @@ export const hiLatn: CliMessages = {
     serve: 'Page ko isi computer par chalata hai, aur uska address batata hai.',
     simulate: 'Scenario, save kiya hua run ya link chalata hai.',
     check: 'Record ki hui histories ki consistency check karta hai.',
-    swarm: 'Random systems aur faults mein toote hue vaade dhoondhta hai.',
+    swarm: 'Random systems aur faults mein tooti hui guarantees dhoondhta hai.',
     systems: 'Built-in systems ke daave naap kar dekhta hai.',
     schema: 'Scenario files ka JSON Schema print karta hai.',
   },
@@ -41,7 +41,7 @@ export const hiLatn: CliMessages = {
       'Yeh sirf isi computer par khulega. Isi network ke phones par kholne ke liye --host 0.0.0.0 jodiye.',
     network: 'Isi network ke doosre devices par yeh address kholiye:',
     firstShared:
-      'Links aur QR codes mein pehla address jaata hai. Doosra dena ho, toh page usi address par kholiye.',
+      'Links aur QR codes mein pehla address jaata hai. Agar doosra address dena ho, toh page usi address par kholiye.',
     noNetwork:
       'Koi network nahi mila, isliye abhi yeh kisi aur device par nahi khulega. Wi-Fi se judiye; phir links aur QR codes mein wahi address aayega.',
     taken: (p) =>
@@ -64,7 +64,7 @@ export const hiLatn: CliMessages = {
     seedNotPrinted: (p) =>
       `Scenario file mein seed nahi hota. Isko --seed ${p.seed} ke saath chalaiye.`,
     leftOut: (p) =>
-      `${p.end} s ke baad ke events nahi chale: ${p.n}. --until ${p.last}s se sab chalenge.`,
+      `${p.end} s ke baad ke interventions nahi chale: ${p.n}. --until ${p.last}s se sab chalenge.`,
   },
   list: (p) =>
     `${p.seconds} s, ${p.places} jagah, ${p.clients} ${p.clients === '1' ? 'client' : 'clients'}`,
@@ -76,15 +76,15 @@ export const hiLatn: CliMessages = {
   },
   swarm: {
     result: (p) =>
-      `${p.seconds} s mein ${p.runs} baar chalaya: ${p.safety} baar safety ka vaada toota, ${p.liveness} baar system sambhal nahi paya`,
+      `${p.seconds} s mein ${p.runs} baar chalaya: ${p.safety} baar safety tooti, ${p.liveness} baar liveness tooti (system sambhal nahi paya)`,
     first: (p) => `Seed ${p.seed} mein ${p.promise} tootta hai: ${p.text}`,
-    otherProtocol: (p) => `${p.bug} ${p.protocol} ki galti hai: --protocol hata dijiye.`,
-    found: (p) => `seed ${p.seed} par mili, ${p.n} baar chalane par`,
-    never: (p) => `${p.n} baar chalaya, nahi mili`,
+    otherProtocol: (p) => `${p.bug} ${p.protocol} ka bug hai: --protocol hata dijiye.`,
+    found: (p) => `seed ${p.seed} par mila, ${p.n} baar chalane par`,
+    never: (p) => `${p.n} baar chalaya, nahi mila`,
     without: (p) =>
       p.broken === 0
-        ? `iske bina ${p.n} baar chalaya, har vaada nibha`
-        : `iske bina ${p.n} mein se ${p.broken} baar vaada toota`,
+        ? `iske bina ${p.n} baar chalaya, koi guarantee nahi tooti`
+        : `iske bina ${p.n} mein se ${p.broken} baar koi guarantee tooti`,
     noLink: 'Yeh run link ke liye bahut bada hai.',
   },
   systems: {
@@ -92,7 +92,7 @@ export const hiLatn: CliMessages = {
     fails: 'NAHI',
     range: (p) => `${p.least} se ${p.most}`,
     onAverage: (p) => `average ${p.range}`,
-    claimed: (p) => `dava ${p.range}`,
+    claimed: (p) => `daava ${p.range}`,
     measured: (p) =>
       `naapa ${p.mean} (${p.least} se ${p.most}), ${p.runs} mein se ${p.within} baar range mein`,
   },
@@ -119,22 +119,24 @@ export const hiLatn: CliMessages = {
     differs: 'ab bhi alag',
     differences: {
       retries:
-        'dobara bheja gaya write yahan ek hi baar hota hai; asli system mein phir se hota hai',
+        'retry kiya gaya write yahan ek hi baar apply hota hai; asli system mein dobara apply hota hai',
     },
     skipped: (p) =>
       `Client ek time par ek hi jawab ka wait karta hai, isliye ${p.n} request nahi gayi: ${p.requests}. Inhein baad mein bhejiye, ya doosre clients se.`,
     request: (p) => `${p.at} s par ${p.client} ka ${p.request} (${p.key})`,
     full: (p) => `Size limit aa gayi: ${p.keys}.`,
-    fullKey: (p) => `${p.key} mein ${p.limit} entries tak hi aati hain, ${p.failed} aur fail hui`,
-    inRuns: (p) => `${p.runs} runs mein, pehli baar seed ${p.seed} par: ${p.text}`,
+    fullKey: (p) =>
+      `${p.key} mein ${p.limit} entries tak hi aati hain, ${p.failed} aur writes fail hue`,
+    inRuns: (p) => `Aisa ${p.runs} baar hua, pehli baar seed ${p.seed} par: ${p.text}`,
     shareIgnored: (p) => `${p.path}: "join" jab tak "merge" na ho, "share" se koi rok nahi lagti.`,
   },
   report: {
     run: 'run',
     runIs: (p) => `${p.scenario}, ${p.mode}, seed ${p.seed}`,
     defaults: 'defaults',
-    asShipped: 'etcd, Cassandra aur Dynamo ke asli',
-    asShippedExcept: (p) => `etcd, Cassandra aur Dynamo ke asli; iske apne: ${p.own}`,
+    asShipped: 'etcd, Cassandra aur Dynamo ke asli defaults',
+    asShippedExcept: (p) =>
+      `etcd, Cassandra aur Dynamo ke asli defaults; scenario ki apni values: ${p.own}`,
     time: 'time',
     timeIs: (p) => `${p.seconds} s ka simulation ${p.wall} ms mein`,
     events: 'events',
@@ -142,25 +144,31 @@ export const hiLatn: CliMessages = {
     operations: 'operations',
     operationsAre: (p) =>
       `${p.all}: ok ${p.ok}, declined ${p.declined}, failed ${p.failed}, unknown ${p.unknown}`,
-    answered: 'jawab mila',
-    nothingAsked: 'kuch poocha nahi gaya',
-    story: 'ek hi kahani',
+    answered: 'availability',
+    nothingAsked: 'koi request nahi aayi',
+    story: 'consistency',
     verdicts: {
-      none: 'kisi ne kuch poocha nahi',
-      ok: 'sabko ek hi kahani mili (linearizable)',
-      violated: (p) => `nahi, conflicts: ${p.count}`,
-      unknown: 'pata nahi',
+      none: 'jaanchne ke liye koi operation nahi hua',
+      noRegisters: 'linearizability ki jaanch nahi hui: koi operation register par nahi tha',
+      ok: 'linearizable (jaise ek hi copy ho)',
+      okInPart: (p) => `sirf registers par linearizable (operations: ${p.n})`,
+      violated: (p) =>
+        `linearizable nahi: ${p.count} ${p.count === '1' ? 'violation' : 'violations'}`,
+      unknown: 'faisla nahi hua',
     },
-    stale: 'purane jawab',
-    staleAre: (p) => `${p.reads}; khoye writes: ${p.lost}`,
-    agree: 'copies ek jaisi',
-    agreeAfter: (p) => `repair ke ${p.millis} ms baad`,
-    agreeSince: (p) => `${p.seconds} s tak jo likha gaya, us sab par`,
-    agreeNot: 'aakhir tak nahi, halaanki koi rukawat nahi thi',
-    agreeNotYet: 'faisla nahi hua: aakhir tak time ya network kaafi nahi tha',
-    read: 'read',
-    write: 'write',
-    latency: (p) => `median ${p.median}, 99 % ${p.p99} ke andar`,
+    unchecked: 'jaanch nahi hui',
+    uncheckedAre: (p) =>
+      `CRDT ya payments par ${p.n} ${p.n === '1' ? 'operation' : 'operations'}; yeh keys register nahi hain (${p.keys})`,
+    stale: 'stale reads',
+    staleAre: (p) => `${p.reads}; lost writes: ${p.lost}`,
+    agree: 'convergence',
+    agreeAfter: (p) => `repair ke ${p.millis} ms baad replicas converge hue`,
+    agreeSince: (p) => `${p.seconds} s tak ke sab writes par replicas mel khaate hain`,
+    agreeNot: 'network theek tha, phir bhi replicas aakhir tak alag rahe',
+    agreeNotYet: 'faisla nahi hua: run kisi fault ke dauraan, ya uske turant baad khatam ho gaya',
+    read: 'read latency',
+    write: 'write latency',
+    latency: (p) => `p50 ${p.median}, p99 ${p.p99}`,
     messages: 'messages',
     messagesAre: (p) => `${p.sent} bheje, ${p.delivered} pahunche, ${p.lost} kho gaye`,
     link: 'link',

@@ -14,7 +14,7 @@ import type { CliMessages } from './en.ts';
 import { hiLatn } from './hi-latn.ts';
 import { hi } from './hi.ts';
 
-/** What the command line says, with what it shares with the page: sentences about files and mistakes. */
+/** What the command line says, with what it shares with the page: sentences about files and bugs. */
 export type CliWords = CliMessages & {
   readonly problems: ProblemMessages;
   readonly mistakes: Pick<MistakeMessages, 'list' | 'promises'>;

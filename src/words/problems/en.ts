@@ -50,7 +50,7 @@ export const en = {
     characters: (p: { limit: string }) => `${p.limit} characters`,
     items: (p: { limit: string }) => `${p.limit} entries`,
     levels: (p: { limit: string }) => `${p.limit} brackets within each other`,
-    operations: (p: { limit: string }) => `${p.limit} payments and checks in a run`,
+    operations: (p: { limit: string }) => `${p.limit} reads and writes in a run`,
     here: (p: { limit: string }) => `${p.limit} here`,
   },
   /** `received` is empty where it need not be told. */
@@ -68,9 +68,10 @@ export const en = {
       whole: 'a whole number',
       µs: 'whole microseconds',
       time: 'a time in us, ms, s, min or h, such as "15 ms", or a number of microseconds, such as 15000',
-      patience: 'a time such as "15 ms", 0 for never, or a share of the latest reads such as "99p"',
+      patience:
+        'a time such as "15 ms", 0 for never, or a percentile of read latency such as "99p"',
       share: '0 to 1, with six decimals at most',
-      level: 'a level such as ONE, QUORUM or ALL, or a number of copies',
+      level: 'a level such as ONE, QUORUM or ALL, or a number of replicas',
       'set-path': 'fibres.ID.loss, fibres.ID.extra or hosts.ID.disk',
       number: 'a number',
       string: 'a text',
@@ -92,7 +93,7 @@ export const en = {
   unreachable: (p: { field: string; id: string }) =>
     `${p.field}: no cables join “${p.id}” to the others.`,
   'too-many-copies': (p: { field: string; level: string; of: string }) =>
-    `${p.field}: ${p.level} copies are asked for, and there are only ${p.of}.`,
+    `${p.field}: the quorum needs ${p.level} replicas, and there are only ${p.of}.`,
   contradicts: (p: { field: string; with: string }) => `${p.field} and ${p.with} cannot both hold.`,
   contradictions: {
     above: (p: { field: string; with: string }) => `${p.field} is above ${p.with}.`,
@@ -107,23 +108,23 @@ export const en = {
     either: (p: { field: string; with: string }) =>
       `${p.field} and ${p.with} exclude each other: write only one.`,
     'nobody-keeps': (p: { field: string; with: string }) =>
-      `${p.field} is "outside", and clients ask each of ${p.with}: nobody is left to keep copies.`,
+      `${p.field} is "outside", and clients ask each of ${p.with}: no host is left to be a replica.`,
   },
   other: (p: { field: string }) => `${p.field} is not valid.`,
   /** What a sound file says that can hardly be meant; `perhaps` may be empty. */
   doubts: {
     'too-fast': (p: { a: string; b: string; km: string; least: string; perhaps: string }) =>
-      `${p.a}–${p.b}, ${p.km}, takes at least ${p.least} one way in glass${isIt(p)}`,
+      `${p.a}–${p.b}, ${p.km}, takes at least ${p.least} one way in fibre${isIt(p)}`,
     'no-time': (p: { given: string; least: string; perhaps: string }) =>
-      `Nobody can answer within ${p.given}: there and back takes at least ${p.least}${isIt(p)}`,
+      `No answer can arrive within ${p.given}: a round trip takes at least ${p.least}${isIt(p)}`,
     'no-leader': (p: { given: string; least: string; perhaps: string }) =>
-      `Nobody can be elected within ${p.given}: to ask a majority takes at least ${p.least}${isIt(p)}`,
+      `No leader can be elected within ${p.given}: a round trip to a majority takes at least ${p.least}${isIt(p)}`,
     exchanged: (p: { a: string; b: string; km: string }) =>
       `${p.a} would lie ${p.km} from ${p.b}; are its lat and lon exchanged?`,
     'too-short': (p: { given: string; perhaps: string }) =>
       `The whole run lasts ${p.given}${isIt(p)}`,
     'in-vain': (p: { given: string; perhaps: string }) =>
-      `All is repaired again at ${p.given}, before anybody asks${isIt(p)}`,
+      `Every cable is repaired at ${p.given}, before the first request${isIt(p)}`,
     'too-soon': (p: { given: string; perhaps: string }) =>
       `This happens ${p.given} after the start${isIt(p)}`,
     'heals-early': (p: { fibre: string; given: string }) =>
@@ -136,6 +137,9 @@ export const en = {
     p.others === '0'
       ? `${p.first} “${p.editor}” marks the field.`
       : `${p.first} “${p.editor}” marks it, and ${p.others} more like it.`,
+  /** `who` and `at` are those of the first. */
+  skipped: (p: { n: number; who: string; at: string }) =>
+    `${p.n === 1 ? '1 request was skipped:' : `${p.n} requests were skipped. The first:`} ${p.who}, at ${p.at}. A client waits for one answer at a time, so send requests later, or from other clients.`,
   revisions,
   'not-a-link': 'It does not look like a link of ours.',
   'unknown-version': 'It was made by a newer version of this page.',

@@ -17,8 +17,8 @@ export const hiLatn: ProblemMessages = {
     empty: 'File khaali hai.',
     beginning: (p) => `Scenario { se shuru hota hai, “${p.found}” se nahi.`,
     'cut-off':
-      'Sab kuch band hone se pehle hi text khatam hai: file adhoori hai, ya koi } ya ] chhoot gaya. Poori file dobara copy kijiye.',
-    more: (p) => `Scenario “${p.found}” se pehle khatam hai; aage ka text hataiye.`,
+      'Sab kuch band hone se pehle hi text khatam ho jaata hai: file adhoori hai, ya koi } ya ] chhoot gaya. Poori file dobara copy kijiye.',
+    more: (p) => `Scenario “${p.found}” se pehle khatam ho jaata hai; aage ka text hataiye.`,
     comma: (p) => `“${p.found}” se pehle comma chhoot gaya.`,
     colon: (p) => `“${p.found}” se pehle colon (:) chhoot gaya.`,
     closing: (p) => `Is ${p.found} se pehle ${p.found === '}' ? ']' : '}'} chhoot gaya.`,
@@ -28,7 +28,7 @@ export const hiLatn: ProblemMessages = {
     'doubled-quotes':
       'Quotes do-do baar hain, jaise spreadsheet mein hote hain. Har "" ki jagah " likhiye, aur poori line ke bahar ke quotes hataiye.',
     'inner-quotes': (p) =>
-      `Text “${p.found}” se pehle khatam hai. Text ke andar quote ko \\" likhiye.`,
+      `Text “${p.found}” se pehle khatam ho jaata hai. Text ke andar quote ko \\" likhiye.`,
     'open-quotes': 'Is text ka aakhri quote usi line mein nahi hai.',
     'open-comment': 'Yeh comment khatam nahi hota; iske baad */ likhiye.',
     'bare-name': (p) => `${p.found} ko quotes mein likhiye: "${p.found}".`,
@@ -46,7 +46,7 @@ export const hiLatn: ProblemMessages = {
     characters: (p) => `${p.limit} characters`,
     items: (p) => `${p.limit} entries`,
     levels: (p) => `${p.limit} brackets, ek ke andar ek`,
-    operations: (p) => `ek run mein ${p.limit} payments aur checks`,
+    operations: (p) => `ek run mein ${p.limit} reads aur writes`,
     here: (p) => p.limit,
   },
   unfit: (p) => `${p.field} mein chahiye: ${p.expected}${p.received && `; ${p.received} nahi`}.`,
@@ -62,9 +62,10 @@ export const hiLatn: ProblemMessages = {
       whole: 'whole number',
       µs: 'poore microseconds',
       time: 'us, ms, s, min ya h mein time, jaise "15 ms", ya microseconds ka number, jaise 15000',
-      patience: 'time, jaise "15 ms", kabhi nahi ke liye 0, ya haal ke reads ka hissa, jaise "99p"',
+      patience:
+        'time, jaise "15 ms", kabhi nahi ke liye 0, ya read latency ka percentile, jaise "99p"',
       share: '0 se 1 tak, zyada se zyada chhe decimals',
-      level: 'level, jaise ONE, QUORUM ya ALL, ya copies ki ginti',
+      level: 'level, jaise ONE, QUORUM ya ALL, ya replicas ki ginti',
       'set-path': 'fibres.ID.loss, fibres.ID.extra ya hosts.ID.disk',
       number: 'number',
       string: 'text',
@@ -82,7 +83,8 @@ export const hiLatn: ProblemMessages = {
   choices: (p) => `Inmein se chuniye: ${p.values}.`,
   noChoices: 'Is scenario mein ek bhi nahi hai.',
   unreachable: (p) => `${p.field}: “${p.id}” ko baaki se koi cable nahi jodti.`,
-  'too-many-copies': (p) => `${p.field}: ${p.level} copies maangi hain, par hain sirf ${p.of}.`,
+  'too-many-copies': (p) =>
+    `${p.field}: quorum ke liye ${p.level} replicas chahiye, par hain sirf ${p.of}.`,
   contradicts: (p) => `${p.field} aur ${p.with} saath mein nahi ho sakte.`,
   contradictions: {
     above: (p) => `${p.field} ki value ${p.with} se zyada hai.`,
@@ -93,20 +95,21 @@ export const hiLatn: ProblemMessages = {
     together: (p) => `${p.field} aur ${p.with} saath aate hain: dono likhiye, ya koi nahi.`,
     either: (p) => `${p.field} aur ${p.with} mein se ek hi likhiye.`,
     'nobody-keeps': (p) =>
-      `${p.field} mein "outside" hai, aur clients ${p.with} mein har machine se poochte hain: copies rakhne ko koi nahi bachta.`,
+      `${p.field} mein "outside" hai, aur clients ${p.with} mein har machine se poochte hain: replica banne ke liye koi machine nahi bachti.`,
   },
   other: (p) => `${p.field} sahi nahi hai.`,
   doubts: {
     'too-fast': (p) =>
       `${p.a}–${p.b}, ${p.km}: fibre mein ek taraf kam se kam ${p.least} lagte hain${isIt(p)}`,
     'no-time': (p) =>
-      `${p.given} mein jawab nahi aa sakta: aane-jaane mein kam se kam ${p.least} lagte hain${isIt(p)}`,
+      `${p.given} mein jawab nahi aa sakta: round trip mein kam se kam ${p.least} lagte hain${isIt(p)}`,
     'no-leader': (p) =>
-      `${p.given} mein leader nahi chuna ja sakta: majority se poochne mein kam se kam ${p.least} lagte hain${isIt(p)}`,
+      `${p.given} mein leader nahi chuna ja sakta: majority tak round trip mein kam se kam ${p.least} lagte hain${isIt(p)}`,
     exchanged: (p) =>
       `${p.a} se ${p.b} ki doori ${p.km} banti hai; kya uske lat aur lon aapas mein badal gaye hain?`,
     'too-short': (p) => `Poora run ${p.given} ka hai${isIt(p)}`,
-    'in-vain': (p) => `${p.given} par sab repair ho jaata hai, kisi ke poochne se pehle${isIt(p)}`,
+    'in-vain': (p) =>
+      `${p.given} par har cable repair ho jaati hai, pehli request se bhi pehle${isIt(p)}`,
     'too-soon': (p) => `Yeh shuru hone ke ${p.given} baad hai${isIt(p)}`,
     'heals-early': (p) =>
       `${p.fibre} yahan repair hoti hai, par katti baad mein hai, ${p.given} par.`,
@@ -117,6 +120,8 @@ export const hiLatn: ProblemMessages = {
     p.others === '0'
       ? `${p.first} “${p.editor}” mein yeh field dikhega.`
       : `${p.first} “${p.editor}” mein yeh dikhega; aise aur fields: ${p.others}.`,
+  skipped: (p) =>
+    `${p.n === 1 ? '1 request nahi bheji gayi:' : `${p.n} requests nahi bheji gayi. Pehli:`} ${p.who} ki, ${p.at} par. Client ek baar mein ek hi jawab ka wait karta hai, isliye requests baad mein bhejiye, ya doosre clients se.`,
   revisions,
   'not-a-link': 'Yeh hamara link nahi lagta.',
   'unknown-version': 'Yeh is page ke naye version se bana hai.',

@@ -17,8 +17,8 @@ export const hi: ProblemMessages = {
     empty: 'फ़ाइल ख़ाली है।',
     beginning: (p) => `सिनेरियो { से शुरू होता है, “${p.found}” से नहीं।`,
     'cut-off':
-      'सब कुछ बंद होने से पहले ही टेक्स्ट ख़त्म है: फ़ाइल अधूरी है, या कोई } या ] छूट गया। पूरी फ़ाइल दोबारा कॉपी कीजिए।',
-    more: (p) => `सिनेरियो “${p.found}” से पहले ख़त्म है; आगे का टेक्स्ट हटाइए।`,
+      'सब कुछ बंद होने से पहले ही टेक्स्ट ख़त्म हो जाता है: फ़ाइल अधूरी है, या कोई } या ] छूट गया। पूरी फ़ाइल दोबारा कॉपी कीजिए।',
+    more: (p) => `सिनेरियो “${p.found}” से पहले ख़त्म हो जाता है; आगे का टेक्स्ट हटाइए।`,
     comma: (p) => `“${p.found}” से पहले कॉमा छूट गया।`,
     colon: (p) => `“${p.found}” से पहले कोलन (:) छूट गया।`,
     closing: (p) => `इस ${p.found} से पहले ${p.found === '}' ? ']' : '}'} छूट गया।`,
@@ -27,7 +27,7 @@ export const hi: ProblemMessages = {
     'single-quotes': 'सिंगल कोट (\') की जगह डबल कोट (") लिखिए।',
     'doubled-quotes':
       'कोट दो-दो बार हैं, जैसे स्प्रेडशीट में होते हैं। हर "" की जगह " लिखिए, और पूरी लाइन के बाहर के कोट हटाइए।',
-    'inner-quotes': (p) => `टेक्स्ट “${p.found}” से पहले ख़त्म है। टेक्स्ट के अंदर कोट को \\" लिखिए।`,
+    'inner-quotes': (p) => `टेक्स्ट “${p.found}” से पहले ख़त्म हो जाता है। टेक्स्ट के अंदर कोट को \\" लिखिए।`,
     'open-quotes': 'इस टेक्स्ट का आख़िरी कोट उसी लाइन में नहीं है।',
     'open-comment': 'यह कमेंट ख़त्म नहीं होता; इसके बाद */ लिखिए।',
     'bare-name': (p) => `${p.found} को कोट में लिखिए: "${p.found}"।`,
@@ -43,7 +43,7 @@ export const hi: ProblemMessages = {
     characters: (p) => `${p.limit} अक्षर`,
     items: (p) => `${p.limit} एंट्री`,
     levels: (p) => `${p.limit} ब्रैकेट, एक के अंदर एक`,
-    operations: (p) => `एक रन में ${p.limit} पेमेंट और बैलेंस के सवाल`,
+    operations: (p) => `एक रन में ${p.limit} read और write`,
     here: (p) => `${p.limit} ही`,
   },
   unfit: (p) => `${p.field} में चाहिए: ${p.expected}${p.received && `; ${p.received} नहीं`}।`,
@@ -59,9 +59,9 @@ export const hi: ProblemMessages = {
       whole: 'पूर्ण संख्या',
       µs: 'पूरे माइक्रोसेकंड',
       time: 'us, ms, s, min या h में समय, जैसे "15 ms", या माइक्रोसेकंड की संख्या, जैसे 15000',
-      patience: 'समय, जैसे "15 ms", कभी नहीं के लिए 0, या हाल के जवाबों का हिस्सा, जैसे "99p"',
+      patience: 'समय, जैसे "15 ms", कभी नहीं के लिए 0, या read latency का percentile, जैसे "99p"',
       share: '0 से 1 तक, ज़्यादा से ज़्यादा छह दशमलव',
-      level: 'लेवल, जैसे ONE, QUORUM या ALL, या कॉपियों की गिनती',
+      level: 'लेवल, जैसे ONE, QUORUM या ALL, या replica की गिनती',
       'set-path': 'fibres.ID.loss, fibres.ID.extra या hosts.ID.disk',
       number: 'नंबर',
       string: 'टेक्स्ट',
@@ -79,7 +79,7 @@ export const hi: ProblemMessages = {
   choices: (p) => `इनमें से चुनिए: ${p.values}।`,
   noChoices: 'इस सिनेरियो में एक भी नहीं है।',
   unreachable: (p) => `${p.field}: “${p.id}” को बाक़ी से कोई केबल नहीं जोड़ती।`,
-  'too-many-copies': (p) => `${p.field}: ${p.level} कॉपी माँगी हैं, पर हैं सिर्फ़ ${p.of}।`,
+  'too-many-copies': (p) => `${p.field}: quorum के लिए ${p.level} replica चाहिए, पर हैं सिर्फ़ ${p.of}।`,
   contradicts: (p) => `${p.field} और ${p.with} साथ में नहीं हो सकते।`,
   contradictions: {
     above: (p) => `${p.field} की वैल्यू ${p.with} से ज़्यादा है।`,
@@ -90,17 +90,18 @@ export const hi: ProblemMessages = {
     together: (p) => `${p.field} और ${p.with} साथ आते हैं: दोनों लिखिए, या कोई नहीं।`,
     either: (p) => `${p.field} और ${p.with} में से एक ही लिखिए।`,
     'nobody-keeps': (p) =>
-      `${p.field} में "outside" है, और क्लाइंट ${p.with} में हर मशीन से पूछते हैं: कॉपी रखने को कोई नहीं बचता।`,
+      `${p.field} में "outside" है, और क्लाइंट ${p.with} में हर मशीन से पूछते हैं: replica बनने के लिए कोई मशीन नहीं बचती।`,
   },
   other: (p) => `${p.field} सही नहीं है।`,
   doubts: {
     'too-fast': (p) => `${p.a}–${p.b}, ${p.km}: फ़ाइबर में एक तरफ़ कम से कम ${p.least} लगते हैं${isIt(p)}`,
-    'no-time': (p) => `${p.given} में जवाब नहीं आ सकता: आने-जाने में कम से कम ${p.least} लगते हैं${isIt(p)}`,
+    'no-time': (p) =>
+      `${p.given} में जवाब नहीं आ सकता: round trip में कम से कम ${p.least} लगते हैं${isIt(p)}`,
     'no-leader': (p) =>
-      `${p.given} में लीडर नहीं चुना जा सकता: मेजॉरिटी से पूछने में कम से कम ${p.least} लगते हैं${isIt(p)}`,
+      `${p.given} में leader नहीं चुना जा सकता: majority तक round trip में कम से कम ${p.least} लगते हैं${isIt(p)}`,
     exchanged: (p) => `${p.a} से ${p.b} की दूरी ${p.km} बनती है; क्या उसके lat और lon आपस में बदल गए हैं?`,
     'too-short': (p) => `पूरा रन ${p.given} का है${isIt(p)}`,
-    'in-vain': (p) => `${p.given} पर सब रिपेयर हो जाता है, किसी के पूछने से पहले${isIt(p)}`,
+    'in-vain': (p) => `${p.given} पर हर केबल रिपेयर हो जाती है, पहली रिक्वेस्ट से भी पहले${isIt(p)}`,
     'too-soon': (p) => `यह शुरू होने के ${p.given} बाद है${isIt(p)}`,
     'heals-early': (p) => `${p.fibre} यहाँ रिपेयर होती है, पर कटती बाद में है, ${p.given} पर।`,
     twice: (p) => `“${p.name}” यहाँ दो बार है, अलग-अलग वैल्यू के साथ; आख़िरी वाली मानी गई।`,
@@ -109,6 +110,8 @@ export const hi: ProblemMessages = {
     p.others === '0'
       ? `${p.first} “${p.editor}” में यह फ़ील्ड दिखेगी।`
       : `${p.first} “${p.editor}” में यह दिखेगी; ऐसी और फ़ील्ड: ${p.others}।`,
+  skipped: (p) =>
+    `${p.n === 1 ? '1 रिक्वेस्ट नहीं भेजी गई:' : `${p.n} रिक्वेस्ट नहीं भेजी गईं। पहली:`} ${p.who} की, ${p.at} पर। क्लाइंट एक बार में एक ही जवाब का इंतज़ार करता है, इसलिए रिक्वेस्ट बाद में भेजिए, या दूसरे क्लाइंट से।`,
   revisions,
   'not-a-link': 'यह हमारा लिंक नहीं लगता।',
   'unknown-version': 'यह इस पेज के नए वर्शन से बना है।',

@@ -15,27 +15,27 @@ export const en = {
     p.event === null ? `Line ${p.line}` : `Line ${p.line}, event ${p.event}`,
   problems: {
     'unknown-format':
-      'This is no history that we can read. There are three kinds: JSON lines, EDN as Jepsen writes it, and the log of a Jepsen run.',
+      'This is not a history that we can read. There are three formats: JSON lines, EDN as Jepsen writes it, and the log of a Jepsen run.',
     'no-history': 'There is no operation in it.',
     'no-beginning': (p: { model: string }) =>
-      `Of a ${p.model} the first balances must be known, and nobody read them before money moved. Say them as "init", such as {"asha": 500}.`,
+      `A ${p.model} needs its initial balances, and nobody read them before money moved. Give them as "init", such as {"asha": 500}.`,
     'not-json': (p: { text: string }) =>
       `“${p.text}” is not JSON. Each line must be one whole history or one event.`,
-    'breaks-off': 'The text breaks off here. Part of the file is missing: copy it again.',
+    'breaks-off': 'The text breaks off here. Part of the file is missing. Copy it again.',
     spread:
-      'This JSON is spread over several lines, and no whole value. Copy it again, or write each history on a line of its own, as “jq -c .” does.',
+      'This JSON is spread over several lines, and is incomplete. Copy it again, or write each history on a line of its own, as “jq -c .” does.',
     unclosed: (p: { opener: string }) =>
-      `What begins here with ${p.opener} never ends. Part of the file is missing, or a closing sign.`,
+      `What begins here with ${p.opener} never ends. Part of the file is missing, or a closing bracket.`,
     unopened: (p: { closer: string }) =>
       `${p.closer} closes nothing here. Take it out, or add what it should close.`,
     mismatched: (p: { opener: string; closer: string } & At) =>
-      `${p.closer} cannot close the ${p.opener} of ${p.since}. One of the two is wrong, or a sign between them is missing.`,
+      `${p.closer} cannot close the ${p.opener} of ${p.since}. One of the two is wrong, or a bracket between them is missing.`,
     'not-edn': (p: { text: string }) =>
-      `${p.text} is not EDN. A text stands in quotes, nothing is nil.`,
+      `${p.text} is not EDN. Write a string in quotes, and nil for no value.`,
     'odd-map': (p: { field: string }) => `${p.field} has no value. Each name in { } needs one.`,
-    twice: (p: { field: string }) => `${p.field} stands twice in one { }. Keep the right one.`,
+    twice: (p: { field: string }) => `${p.field} appears twice in one { }. Keep the right one.`,
     'too-deep': (p: { limit: string }) =>
-      `Lists stand in lists more than ${p.limit} deep. No history needs that: a closing sign may be missing.`,
+      `Lists are nested more than ${p.limit} deep. No history needs that: a closing bracket may be missing.`,
     'too-long': (p: { limit: string }) =>
       `This goes on for more than ${p.limit} characters. Divide the history by keys, or look for a missing line break, quote or bracket.`,
     'too-many': (p: { limit: string }) =>
@@ -43,9 +43,9 @@ export const en = {
     'not-a-history':
       'This is neither a history nor an event. A history has "events" or "sessions", an event has "process", "type", "f" and "value".',
     'not-an-event': (p: { text: string }) =>
-      `${p.text} is no event. One is [process, type, f, value] or {process, type, f, value}.`,
+      `${p.text} is not an event. An event is [process, type, f, value] or {process, type, f, value}.`,
     'not-a-log-line': (p: { text: string }) =>
-      `${p.text} is no event. One is “0 :invoke :read nil”. Delete lines of another kind; mend this one if it is damaged.`,
+      `${p.text} is not an event. An event is “0 :invoke :read nil”. Delete lines of another kind; mend this one if it is damaged.`,
     missing: (p: { field: string }) => `The event has no ${p.field}. Add it.`,
     'wrong-type': (p: { field: string; expected: string; found: string }) =>
       `${p.field} must be ${p.expected}, not ${p.found}.`,
@@ -56,11 +56,11 @@ export const en = {
     unsuited: (p: { f: string; expected: string; found: string }) =>
       `${p.f} needs ${p.expected} here, not ${p.found}.`,
     'not-causal': (p: { model: string }) =>
-      `Whether cause came before effect can be judged of registers, not of a ${p.model}.`,
+      `Causal consistency can be checked for registers, not for a ${p.model}.`,
     busy: (p: { process: string } & At) =>
-      `Process ${p.process} begins an operation while its last one (${p.since}) is open. Record how that one ended, or give each client that works at the same time a process of its own.`,
+      `Process ${p.process} begins an operation while its last one (${p.since}) is open. Record how that one ended, or give each concurrent client a process of its own.`,
     gone: (p: { process: string } & At) =>
-      `Process ${p.process} goes on after an operation whose end nobody knows (${p.since}). That one may still happen: let the client go on under a new process.`,
+      `Process ${p.process} goes on after an operation whose outcome is unknown (${p.since}). That one may still take effect: let the client go on under a new process.`,
     'completes-nothing': (p: { process: string; type: string }) =>
       `Process ${p.process} is told “${p.type}” but had asked for nothing. Its invoke is missing.`,
     'other-operation': (p: { process: string; asked: string; answered: string } & At) =>
@@ -89,15 +89,17 @@ export const en = {
     'no-invocations':
       'The history has no invocations. The order of each process is checked, real time is not.',
     'unknown-balances':
-      'Too many transfers overlap the first read to tell the first balances, so that read is taken to be right. Give them with --init to check it too.',
+      'Too many transfers overlap the first read to tell the initial balances, so that read is taken to be right. Give them with --init to check it too.',
     'no-answers': 'No operation has an answer, so nothing was put to the test.',
     'no-reads': 'No read was answered, so little was put to the test.',
     'nil-reads':
       'Reads of nil count as unanswered, as in Jepsen. If nil means that the key was absent, they may be stale: check with --model cas-register.',
     unchecked: (p: { n: string }) =>
       `Acknowledged additions that no final read follows are not checked: ${p.n}.`,
+    'not-registers': (p: { n: string }) =>
+      `Operations that no checker applies to: ${p.n}. They do not count as violations, and prove nothing.`,
     behind: (p: { processes: string }) =>
-      `The last read of these processes was still behind: ${p.processes}. Only later reads by others count as final; mark final reads with :final? true.`,
+      `The last read of these processes was still stale: ${p.processes}. Only later reads by others count as final; mark final reads with :final? true.`,
   },
   /** What a field or an operation must carry. */
   expected: {
@@ -120,49 +122,53 @@ export const en = {
     history: (p: { id: string; model: string; operations: string; verdict: string }) =>
       `${p.id} (${p.model}, ${p.operations} ${p.operations === '1' ? 'operation' : 'operations'}): ${p.verdict}`,
     transactions: (p: { id: string; levels: string }) => `${p.id}: ${p.levels}`,
-    ok: 'one order explains every answer.',
+    /** `property` is a term, such as "linearizable". */
+    ok: (p: { property: string }) => `${p.property}: one order explains every answer.`,
     /** `at` is the event that made it so, and its line where it has one. */
-    violated: (p: { at: string }) => `contradicts itself, inevitably since ${p.at}.`,
-    violatedSomewhere: 'contradicts itself. Since when was not determined.',
-    causal: 'nobody saw an effect without its cause.',
+    violated: (p: { property: string; at: string }) => `not ${p.property}: a violation at ${p.at}.`,
+    violatedSomewhere: (p: { property: string }) =>
+      `not ${p.property}. The first violating event was not determined.`,
+    causal: 'causally consistent: nobody saw an effect without its cause.',
+    unchecked: 'not checked for linearizability: CRDTs and payments are not registers.',
     converged: 'the replicas converge: the final reads show what was acknowledged.',
     diverged: (p: { at: string }) => `the replicas do not converge, as ${p.at} shows.`,
     converges: (p: { model: string }) =>
-      `Its replicas do converge. If that is all the system promises, as in Maelstrom’s workloads, check it with --model ${p.model}.`,
+      `Its replicas do converge. If the system guarantees only eventual consistency, as in Maelstrom’s workloads, check it with --model ${p.model}.`,
     unknown: {
-      unanswered: 'not decided, which is no yes. No operation has an answer that could be checked.',
+      unanswered:
+        'undecided, which is not a pass. No operation has an answer that could be checked.',
       unsettled:
-        'not decided, which is no yes. The history ends without a read after the last addition.',
-      budget: 'not decided, which is no yes. The search reached its limit.',
+        'undecided, which is not a pass. The history ends without a read after the last addition.',
+      budget: 'undecided, which is not a pass. The search reached its limit.',
       merges:
-        'not decided, which is no yes. Its copies merge what others wrote: it is no register, and no one order is promised.',
+        'undecided, which is not a pass. This is a CRDT: its replicas merge writes, and linearizability is not guaranteed.',
       undecided:
-        'not decided, which is no yes. Some values were written more than once, so a read does not tell whose it saw.',
+        'undecided, which is not a pass. Some values were written more than once, so a read does not tell which write it saw.',
     },
     /** `value` is notation. */
     assumed: (p: { value: string }) =>
-      `The file does not say how it began; it was taken to begin with ${p.value}.`,
+      `The file gives no initial value; it was taken to be ${p.value}.`,
     /** Of transactions, by the names that Jepsen’s Elle has for them. */
     anomalies: {
       'thin-air': 'a value that nobody wrote',
       'duplicate-elements': 'an element twice in one list',
       'incompatible-order': 'one list in two orders',
       G1a: 'a value whose transaction had failed (a dirty read)',
-      G1b: 'a value that its own transaction replaced',
+      G1b: 'a value that its own transaction replaced (an intermediate read)',
       'dirty-update': 'a committed write on top of one that had failed',
       'future-read': 'a value that was only written afterwards',
       internal: 'a transaction that disagrees with itself',
-      G0: 'writes that each come before the other',
-      G1c: 'transactions that each saw the other’s writes',
+      G0: 'writes that each come before the other (a write cycle)',
+      G1c: 'transactions that each saw the other’s writes (circular information flow)',
       'lost-update': 'two updates that began from the same value, each blind to the other',
-      'G-single': 'a read that missed a write it had to see',
-      'G-nonadjacent': 'reads in a circle, each missing a write',
-      'G2-item': 'transactions in a circle, each blind to what the next wrote (write skew)',
+      'G-single': 'a read that missed a write it had to see (read skew)',
+      'G-nonadjacent': 'reads in a cycle, each missing a write',
+      'G2-item': 'transactions in a cycle, each blind to what the next wrote (write skew)',
     },
     counted: {
       '': '',
-      '-process': ', if each client’s own order counts',
-      '-realtime': ', if the clock counts',
+      '-process': ', if each client’s session order counts',
+      '-realtime': ', if real-time order counts',
     },
     anomaly: (p: { name: string; means: string; n: string }) =>
       `${p.name}${p.n === '1' ? '' : ` (${p.n} times)`}: ${p.means}.`,
@@ -176,26 +182,26 @@ export const en = {
     },
     /** What each promises, in a few words. */
     isolationMeans: {
-      'strict-serializable': 'one after another, as the clock says',
+      'strict-serializable': 'one after another, in real-time order',
       'strong-session-serializable': 'one after another, each client’s own in order',
       serializable: 'as if one after another',
-      'snapshot-isolation': 'each reads from one moment, and no update is lost',
+      'snapshot-isolation': 'each reads from one snapshot, and no update is lost',
       'read-committed': 'nobody sees what failed or is half done',
-      'read-uncommitted': 'writes do not cross',
+      'read-uncommitted': 'no dirty writes',
     },
     holds: (p: { model: string; means: string; next: string; nextMeans: string }) =>
-      `It keeps ${p.model} (${p.means}), but not ${p.next} (${p.nextMeans}).`,
+      `It satisfies ${p.model} (${p.means}), but not ${p.next} (${p.nextMeans}).`,
     holdsUnproven: (p: { model: string; means: string; next: string; nextMeans: string }) =>
-      `It does not keep ${p.next} (${p.nextMeans}). Nothing found rules out ${p.model} (${p.means}).`,
-    holdsNone: 'It keeps no isolation level, not even read uncommitted.',
+      `It does not satisfy ${p.next} (${p.nextMeans}). Nothing found rules out ${p.model} (${p.means}).`,
+    holdsNone: 'It satisfies no isolation level, not even read uncommitted.',
     levels: { rc: 'read committed', ra: 'read atomic', cc: 'causal' },
     level: {
       ok: (p: { level: string }) => `${p.level} holds`,
-      violated: (p: { level: string }) => `${p.level} is broken`,
-      unknown: (p: { level: string }) => `${p.level} is not decided`,
+      violated: (p: { level: string }) => `${p.level} is violated`,
+      unknown: (p: { level: string }) => `${p.level} is undecided`,
     },
     all: (p: { ok: string; violated: string; unknown: string; broken: string }) =>
-      `${p.ok} hold, ${p.violated} contradict themselves, ${p.unknown} not decided, ${p.broken} not readable`,
+      `${p.ok} ok, ${p.violated} violated, ${p.unknown} undecided or not checked, ${p.broken} unreadable`,
   },
   operation: {
     /** `what` is notation: read x → 3. */
@@ -215,7 +221,7 @@ export const en = {
       'reads-from': (p: { from: string; to: string }) => `${p.to} saw what ${p.from} had written`,
       session: (p: { from: string; to: string }) => `one client did ${p.from} before ${p.to}`,
       overwrite: (p: { from: string; to: string }) =>
-        `${p.from} did not see yet what ${p.to} wrote`,
+        `${p.from} had not yet seen what ${p.to} wrote`,
       update: (p: { from: string; to: string }) => `${p.to} went on from what ${p.from} had left`,
     },
     replaced: (p: { from: string; to: string; writer: string }) =>
@@ -239,9 +245,8 @@ export const en = {
       refused: (p: { a: string; b: string }) =>
         `${p.a} saw what ${p.b} would have written, but ${p.b} was refused.`,
       unproven: (p: { a: string }) =>
-        `Until ${p.a} ended there was an order, since then there is none. Why takes too many operations to tell.`,
-      several: (p: { a: string }) =>
-        `What ${p.a} read and wrote of one record does not fit together.`,
+        `One order explains the history until ${p.a} ends, and none after that. The proof has too many operations to show.`,
+      several: (p: { a: string }) => `What ${p.a} read and wrote on one key does not fit together.`,
       duplicate: (p: { a: string }) => `${p.a} saw the same element twice in one list.`,
       disorder: (p: { a: string; b: string }) =>
         `${p.a} and ${p.b} saw one list in two orders. Neither can have grown into the other.`,

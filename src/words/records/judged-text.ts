@@ -12,26 +12,37 @@ export interface JudgedHistoryLike {
     readonly firstBad: number | null;
   };
   readonly why: keyof RecordMessages['judged']['unknown'] | null;
-  /** The line that made it contradict itself, where each event has its own. */
+  /** The line of the violation, where each event has its own. */
   readonly badLine: number | null;
 }
 
 /** Its verdict is about convergence, not about one order. */
 export const isEventual = (model: string): boolean => model.startsWith('eventual-');
 
+/** What a history of this model is checked for; the term is English in every language. */
+function propertyOf(model: string): string {
+  if (model === 'causal') return 'causally consistent';
+  return model === 'list-append' || model === 'rw-register'
+    ? 'strictly serializable'
+    : 'linearizable';
+}
+
 export function verdictText(words: RecordMessages, judged: JudgedHistoryLike): string {
   const { judgement, why, badLine } = judged;
   const say = words.judged;
   if (why !== null) return say.unknown[why];
+  if (judgement.model === 'unchecked') return say.unchecked;
   if (isEventual(judgement.model)) {
     const { firstBad } = judgement;
     return firstBad === null
       ? say.converged
       : say.diverged({ at: placeText(words, firstBad, badLine) });
   }
-  if (judgement.verdict === 'ok') return judgement.model === 'causal' ? say.causal : say.ok;
-  if (judgement.firstBad === null) return say.violatedSomewhere;
-  return say.violated({ at: placeText(words, judgement.firstBad, badLine) });
+  const property = propertyOf(judgement.model);
+  if (judgement.verdict === 'ok')
+    return judgement.model === 'causal' ? say.causal : say.ok({ property });
+  if (judgement.firstBad === null) return say.violatedSomewhere({ property });
+  return say.violated({ property, at: placeText(words, judgement.firstBad, badLine) });
 }
 
 /** An event, and its line where it has one of its own. */

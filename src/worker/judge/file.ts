@@ -3,7 +3,7 @@
  * forgotten once it is judged, and the page hears of them now and then.
  */
 import { DecodedPieces } from '../../files/decode.ts';
-import { judgeRecord, verdictOf } from '../../records/judge.ts';
+import { findingOf, judgeRecord } from '../../records/judge.ts';
 import { RecordReader } from '../../records/reader.ts';
 import type { ReadRecord } from '../../records/record.ts';
 import type { FileQuestion, Finding, FromJudge, JudgedHistory } from './messages.ts';
@@ -66,7 +66,7 @@ export async function judgeFile(question: FileQuestion, ports: JudgePorts): Prom
       if (only !== null && only !== here) continue;
       const judged = judgeRecord(record, { progress: (share) => news.tell(share) });
       const fits = record.kind === 'history' ? record.fits : [];
-      news.add({ place: here, finding: verdictOf(judged), judged, fits });
+      news.add({ place: here, finding: findingOf(judged), judged, fits });
       news.tell(0);
       if (only === null) continue;
       const rules = record.kind === 'history' ? rulesOfImported(record.history) : [];

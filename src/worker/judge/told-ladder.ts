@@ -20,6 +20,7 @@ import type {
 import { explainCausal, explainTransactions } from '../../records/explain.ts';
 import type { Explanation } from '../../records/explain.ts';
 import type { JudgedRecord } from '../../records/judge.ts';
+import { isUnchecked } from '../../records/models.ts';
 import type { ReadRecord } from '../../records/record.ts';
 
 export interface ToldRung extends Omit<Rung, 'proof'> {
@@ -74,7 +75,7 @@ export function toldOfImported(record: ReadRecord, judged: JudgedRecord): ToldLa
   if (record.kind === 'broken' || judged.kind !== 'history') return null;
   const { judgement, explanation, init } = judged;
   const { model } = judgement;
-  if (model === 'causal' || model === 'merging') return null;
+  if (model === 'causal' || isUnchecked(model)) return null;
   const ladder = ladderOfRecorded({ ...record.history, init }, { ...judgement, model });
   const operations = operationsOf(record.history.events);
   const found = ladder && told(ladder, (proof) => explainCausal(proof, operations));

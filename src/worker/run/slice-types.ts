@@ -134,6 +134,8 @@ export interface Slice {
   readonly groups: readonly Group[];
   /** By host, what its replica must refuse for want of a quorum. */
   readonly refusing?: Readonly<Record<string, 'all' | 'writes'>>;
+  /** Requests that were never sent because their client was busy: how many, and the first. */
+  readonly skipped?: { readonly count: number; readonly client: string; readonly at: Micros };
   /** The rule in force, if somebody has switched it in mid-run. */
   readonly switched: Mode | null;
   readonly phones: readonly Phone[];

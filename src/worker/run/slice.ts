@@ -9,7 +9,7 @@ import type {
   Simulation,
   Value,
 } from '../../engine/index.ts';
-import { asOf } from '../../engine/index.ts';
+import { asOf, skippedIn } from '../../engine/index.ts';
 import { groupsIn, mainService } from './groups.ts';
 import { isAbout, keyOf, lookedAt, measuredPart } from './looked.ts';
 import type { LookedAt } from './looked.ts';
@@ -135,6 +135,13 @@ function gatheringOf(simulation: Simulation): Slice['gathering'] {
   return host && have < need ? { host: host.id, have, of, need } : null;
 }
 
+function skippedOf(simulation: Simulation): Pick<Slice, 'skipped'> {
+  // A request of this very instant may still be sent.
+  const skipped = skippedIn(simulation).filter(({ at }) => at < simulation.now);
+  const [first] = skipped;
+  return first ? { skipped: { count: skipped.length, client: first.client, at: first.at } } : {};
+}
+
 /** Grow with every message: a slice for each would say next to nothing new. */
 const RESTLESS = [
   'time',
@@ -216,6 +223,7 @@ export function takeSlice(
     keepers: simulation.keepers(service, looked.key),
     groups,
     ...refusingIn(simulation, scenario, groups),
+    ...skippedOf(simulation),
     switched: mode === mainService(scenario).mode ? null : mode,
     phones: scenario.clients.flatMap((client, index) => {
       const key = keyOf(scenario, looked, client);

@@ -27,14 +27,21 @@ export interface DomainJudged {
   readonly negative?: Invariant<'negative'>;
 }
 
+/** Of which operations an invariant says anything. */
+export type Scope = (record: OperationRecord) => boolean;
+
 /** Of a run. `initial`: what each key of a service held at first. */
 export function judgeDomain(
   records: readonly OperationRecord[],
   initial: (service: string, key: Key) => number,
+  scopes: Partial<Record<'doubleBooking' | 'overselling', Scope>> = {},
 ): DomainJudged {
+  // A breach names operations by position, so the others keep theirs, as operations without effect.
+  const within = (scope: Scope = () => true): readonly OperationRecord[] =>
+    records.map((record) => (scope(record) ? record : { ...record, outcome: 'failed' }));
   return {
-    doubleBooking: judgeBookings(records),
-    overselling: judgeSales(records, initial),
+    doubleBooking: judgeBookings(within(scopes.doubleBooking)),
+    overselling: judgeSales(within(scopes.overselling), initial),
     negative: judgeBalances(records),
   };
 }

@@ -107,6 +107,7 @@ function collectionOf(
       throw new Error('lists tell their order: serial/ judges them');
     case 'eventual-set':
     case 'eventual-counter':
+    case 'unchecked':
     case 'merging':
       throw new Error('of what merges no order is asked');
     case 'register':

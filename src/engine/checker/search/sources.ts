@@ -69,6 +69,7 @@ export function accessesOf(
     case 'bank':
     case 'eventual-set':
     case 'eventual-counter':
+    case 'unchecked':
     case 'merging':
       return null;
   }

@@ -17,7 +17,12 @@ import { useLateNotice } from './use-late-notice.ts';
 const READING = { least: 5000, letter: 70 } as const;
 
 /** Nobody may miss these, and nothing else on the page says them. */
-const STAYING: ReadonlySet<Notice['key']> = new Set(['hashDiffers', 'runFailed', 'notFetched']);
+const STAYING: ReadonlySet<Notice['key']> = new Set([
+  'hashDiffers',
+  'skipped',
+  'runFailed',
+  'notFetched',
+]);
 
 /** Undo is in the bar as well. */
 const canGo = ({ action, key }: Notice): boolean =>

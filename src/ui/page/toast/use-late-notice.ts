@@ -41,7 +41,7 @@ function useNoticeOfHand(notice: Notice | null): Late {
   return kit.tools.noticeOfHand(kit.tools.tongueOf(words, kit.says, scenario), notice);
 }
 
-const OPENED: ReadonlySet<Notice['key']> = new Set(['link', 'file', 'otherRevision']);
+const OPENED: ReadonlySet<Notice['key']> = new Set(['link', 'file', 'otherRevision', 'skipped']);
 
 /** The editor knows what the fields of a file are called. */
 const loadOpened = (async (language) => {

@@ -21,7 +21,7 @@ export function ModelChoice({ history }: { readonly history: JudgedHistory }) {
       >
         {fits.map((each) => (
           <option key={each} value={each}>
-            {each}: {says.models[each]}
+            {each}: {says.models[each === 'unchecked' ? 'merging' : each]}
           </option>
         ))}
       </select>

@@ -1,0 +1,90 @@
+/**
+ * Runs of released engines that are no longer valid as written. Before revision 5, `shares` could be left at
+ * last write wins; such keys now merge. A scenario by itself has no revision, and is refused as new input is.
+ */
+import { builtIn } from './library/index.ts';
+import { STRATEGY } from './strategies.ts';
+
+const SHARES_MERGE_SINCE = 5;
+
+type Fields = Readonly<Record<string, unknown>>;
+/** `kind` and `join` of each group of keys, by its path. */
+type Groups = ReadonlyMap<string, Fields>;
+
+const isFields = (value: unknown): value is Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+const fieldsOf = (value: unknown): Fields => (isFields(value) ? value : {});
+
+/** Takes a run that is not validated yet, and returns that very object if it needs no migration. */
+export function migratedRun<Written>(written: Written): Written {
+  const { engineRevision, scenario: given, settings } = fieldsOf(written);
+  if (typeof engineRevision !== 'number' || engineRevision >= SHARES_MERGE_SINCE) return written;
+  if (!Array.isArray(settings)) return written;
+  const old = fieldsOf(typeof given === 'string' ? builtIn(given) : given);
+  const scenario = migratedScenario(old);
+  const chosen = settings.map(fieldsOf).findLast(({ path }) => path === STRATEGY)?.['value'];
+  const before = (of: Fields): Groups =>
+    applied(groupsOf(of), fieldsOf(of['strategies'])[String(chosen)]);
+  const all = withJoins(settings, before(old), before(scenario));
+  if (scenario === old && all === settings) return written;
+  return { ...written, scenario: scenario === old ? given : scenario, settings: all };
+}
+
+function migratedScenario(old: Fields): Fields {
+  const services = mapped(old['services'], (service) => {
+    const { keys } = fieldsOf(service);
+    const merged = mapped(keys, (group) =>
+      isUnmerged(fieldsOf(group)) ? { ...fieldsOf(group), join: 'merge' } : group,
+    );
+    return merged === keys ? service : { ...fieldsOf(service), keys: merged };
+  });
+  const [was, is] = [groupsOf(old), groupsOf({ services })];
+  const strategies = mapped(old['strategies'], (settings) => withJoins(settings, was, is));
+  if (services === old['services'] && strategies === old['strategies']) return old;
+  return { ...old, services, ...(strategies !== undefined && { strategies }) };
+}
+
+/** The same object if no value changes. */
+function mapped(fields: unknown, change: (value: unknown) => unknown): unknown {
+  if (!isFields(fields)) return fields;
+  const entries = Object.entries(fields).map(([name, value]) => [name, change(value)] as const);
+  const isSame = entries.every(([name, value]) => value === fields[name]);
+  return isSame ? fields : Object.fromEntries(entries);
+}
+
+const joinOf = ({ join = 'last-writer' }: Fields): unknown => join;
+const isUnmerged = (group: Fields): boolean =>
+  group['kind'] === 'shares' && joinOf(group) === 'last-writer';
+
+/**
+ * Settings that were applied to `was` and now are to `is`, followed by the `join` of every group that needs one:
+ * shares merge, and what a setting turns into another kind keeps the join that it had.
+ */
+function withJoins(settings: unknown, was: Groups, is: Groups): unknown {
+  if (!Array.isArray(settings)) return settings;
+  const now = applied(is, settings);
+  const joins = [...applied(was, settings)].flatMap(([path, group]) => {
+    const value = isUnmerged(group) ? 'merge' : joinOf(group);
+    return value === joinOf(now.get(path) ?? {}) ? [] : [{ path: `${path}.join`, value }];
+  });
+  return joins.length === 0 ? settings : [...(settings as unknown[]), ...joins];
+}
+
+const groupsOf = ({ services }: Fields): Groups =>
+  new Map(
+    Object.entries(fieldsOf(services)).flatMap(([id, service]) =>
+      Object.entries(fieldsOf(fieldsOf(service)['keys'])).map(
+        ([name, group]) => [`services.${id}.keys.${name}`, fieldsOf(group)] as const,
+      ),
+    ),
+  );
+
+function applied(groups: Groups, settings: unknown): Groups {
+  const result = new Map(groups);
+  for (const { path, value } of Array.isArray(settings) ? settings.map(fieldsOf) : []) {
+    if (typeof path !== 'string') continue;
+    const [, group, field] = /^(services\.[^.]+\.keys\.[^.]+)\.(kind|join)$/.exec(path) ?? [];
+    if (group && field) result.set(group, { ...result.get(group), [field]: value });
+  }
+  return result;
+}

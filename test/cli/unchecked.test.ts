@@ -1,0 +1,77 @@
+/** `simulate` and `check` say the same of keys that no checker judges. */
+import { expect, test } from 'vitest';
+import { checkedJson, checkedText } from '../../src/cli/check-text.ts';
+import { reportText } from '../../src/cli/text.ts';
+import { domainOfRun } from '../../src/engine/index.ts';
+import { findingOf, judgeRecord } from '../../src/records/judge.ts';
+import { runText } from '../../src/records/run-histories.ts';
+import { CLI_WORDS } from '../../src/words/cli/index.ts';
+import { en as judge } from '../../src/words/judge/en.ts';
+import { en } from '../../src/words/records/en.ts';
+import { changes, isolation, pays, reported, triangle } from '../engine/small.ts';
+import { read } from '../records/reading.ts';
+
+const MIXED = triangle({
+  initial: { stock: 900, till: 50 },
+  keys: { stock: { kind: 'counter', join: 'merge' } },
+});
+const APART = [isolation('block', 100, 'north'), pays(1000, 'north', 500), pays(2000, 'east', 500)];
+const TILL = changes(3000, 'west', { kind: 'pay', amount: 5 }, 'till');
+
+test('a run on CRDTs alone is not called linearizable', () => {
+  const { report } = reported(MIXED, APART);
+  const unchecked = { operations: 2, keys: ['main/stock'] };
+  expect(report.consistency).toMatchObject({ linearizable: 'ok', unchecked });
+  const text = reportText(report, CLI_WORDS.en);
+  expect(text).toMatch(/^consistency +not checked for linearizability/m);
+  expect(text).toMatch(/^not checked +2 operations on CRDTs .*\(main\/stock\)$/m);
+  expect(text).toMatch(/^stale reads +not checked/m);
+  expect(text).not.toContain('linearizable');
+});
+
+test('the verdict of a mixed run says what it covers', () => {
+  const text = reportText(reported(MIXED, [...APART, TILL]).report, CLI_WORDS.en);
+  expect(text).toMatch(/^consistency +linearizable on the registers only \(operations: 1\)$/m);
+  expect(text).toMatch(/^not checked +2 operations/m);
+});
+
+test('a run on registers alone has nothing unchecked', () => {
+  const { report } = reported(MIXED, [TILL]);
+  expect(report.consistency).not.toHaveProperty('unchecked');
+  expect(reportText(report, CLI_WORDS.en)).not.toContain('not checked');
+});
+
+test('check says of the export that it was not checked, and does not count it as holding', () => {
+  const { simulation } = reported(MIXED, [...APART, TILL]);
+  const judged = read(runText(simulation, 'jsonl')).map((record) => judgeRecord(record));
+  expect(judged.map(findingOf)).toEqual(['ok', 'unknown']);
+  const text = checkedText(judged, en, judge.rules);
+  expect(text).toContain('(unchecked, 2 operations): not checked for linearizability');
+  expect(text).toContain('1 ok, 0 violated, 1 undecided or not checked');
+  expect(JSON.parse(checkedJson(judged.slice(1), en))).toMatchObject({
+    verdict: 'ok',
+    unchecked: 2,
+    warnings: [expect.stringContaining('no checker applies to: 2')],
+  });
+});
+
+test('an export of an earlier release stays undecided', () => {
+  const events = [
+    [0, 'invoke', 'read', null, 'likes'],
+    [0, 'ok', 'read', 3, 'likes'],
+  ];
+  const [record] = read(JSON.stringify({ id: 'old', model: 'merging', init: null, events }));
+  expect(judgeRecord(record!)).toMatchObject({ why: 'merges', judgement: { verdict: 'unknown' } });
+});
+
+test('concurrent updates of a CRDT are no double booking, but can oversell', () => {
+  const { doubleBooking, overselling } = domainOfRun(reported(MIXED, [TILL, ...APART]).simulation);
+  expect(doubleBooking).toMatchObject({ verdict: 'ok', checked: 1 });
+  expect(overselling!.first).toMatchObject({ at: 1, blame: [0], found: 1000, expected: 900 });
+});
+
+test('orders that draw on an account elsewhere oversell nothing', () => {
+  const { simulation } = reported('paytm', [], {}, 40_000);
+  expect(simulation.history.some(({ service }) => service.startsWith('orders'))).toBe(true);
+  expect(domainOfRun(simulation).overselling!.first).toBeNull();
+});

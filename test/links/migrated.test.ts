@@ -1,0 +1,107 @@
+/** Runs of released engines whose shares did not merge still open, and say what became different. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { sourceRun } from '../../src/cli/source.ts';
+import { ENGINE_REVISION, resolveScenario } from '../../src/engine/index.ts';
+import type { Run } from '../../src/engine/index.ts';
+import { readRunFile } from '../../src/files/run-file.ts';
+import { compress, toBase64Url } from '../../src/share/bytes.ts';
+import { DICTIONARY_1 } from '../../src/share/dictionary.ts';
+import { decodeLink } from '../../src/share/link.ts';
+import { openKept } from '../../src/store/files/documents.ts';
+import { CLI_WORDS } from '../../src/words/cli/index.ts';
+import { revisionText } from '../../src/words/revisions.ts';
+import { en } from '../../src/words/revisions/en.ts';
+import { runOf } from '../engine/runs.ts';
+import { triangle } from '../engine/small.ts';
+import { openTheatre } from '../worker/theatre.ts';
+
+vi.setConfig({ testTimeout: 120_000 });
+
+/** Written by engine revision 4: `merging`, strategy `shared-out`, with the seats set to `last-writer`. */
+const RELEASED = '1.iwYpjgaWTyXAkic1HeRjYEIpSk3RBVVCKCVXMbC-LNYDhTCUmQXM5eCMDSwEwEVekVJsLNhmSBkFdI2OkbmxpYGRqamRUSwA';
+
+const STOCK = 'services.main.keys.stock';
+const SHARES = triangle({ keys: { stock: { kind: 'shares' } } });
+const COUNTER = triangle({ keys: { stock: { kind: 'counter' } } });
+const set = (field: string, value: string) => ({ path: `${STOCK}.${field}`, value });
+const old = (run: Partial<Run>): Run => ({ ...runOf(run), engineRevision: 4 });
+const linkOf = (tuple: readonly unknown[]): string =>
+  `1.${toBase64Url(compress(JSON.stringify(tuple), DICTIONARY_1))}`;
+const asLink = ({ scenario, settings, engineRevision }: Run): string =>
+  linkOf([scenario, 0, settings.map(({ path, value }) => [path, value]), 1, 0, 0, engineRevision]);
+
+function stockOf(run: Run): unknown {
+  const scenario = resolveScenario({ ...run, engineRevision: ENGINE_REVISION });
+  return scenario.ok ? scenario.value.services['main']!.keys!['stock'] : scenario.problem;
+}
+
+const MERGED = { kind: 'shares', join: 'merge' };
+const CHOSEN = [{ path: 'strategy', value: 'other' }];
+
+test.each<[string, Partial<Run>, object]>([
+  ['in the scenario', { scenario: SHARES }, MERGED],
+  ['by a setting', { scenario: COUNTER, settings: [set('kind', 'shares')] }, MERGED],
+  [
+    'by a strategy',
+    { scenario: { ...COUNTER, strategies: { other: [set('kind', 'shares')] } }, settings: CHOSEN },
+    MERGED,
+  ],
+  [
+    'that a strategy turns into a wallet',
+    { scenario: { ...SHARES, strategies: { other: [set('kind', 'wallet')] } }, settings: CHOSEN },
+    { kind: 'wallet', join: 'last-writer' },
+  ],
+])('shares %s open in an old run, and are refused in a new one', (_, written, stock) => {
+  const run = old(written);
+  const [link, file] = [decodeLink(asLink(run)), readRunFile(JSON.stringify(run))];
+  const stored = openKept(JSON.stringify(run), 0);
+  for (const opened of [link.ok && link.value, file.ok && file.file, stored]) {
+    expect(opened && [opened.migrated, stockOf(opened.run)]).toEqual([true, stock]);
+  }
+  const fresh = { ...run, engineRevision: ENGINE_REVISION };
+  expect([decodeLink(asLink(fresh)).ok, openKept(JSON.stringify(fresh), 0)]).toEqual([false, null]);
+});
+
+test('a scenario file has no revision, and is refused', () => {
+  expect(readRunFile(JSON.stringify(SHARES))).toMatchObject({ problem: { path: `${STOCK}.join` } });
+});
+
+test('an old run that needs no migration is left as it is', () => {
+  const run = old({ scenario: COUNTER });
+  const link = decodeLink(asLink(run));
+  expect(link.ok && [link.value.migrated, link.value.run]).toEqual([undefined, run]);
+});
+
+test('a compared run of a link is migrated too', () => {
+  const compared = [[0, 0, 0, [[`${STOCK}.kind`, 'shares']]]];
+  const link = decodeLink(linkOf([COUNTER, 0, 0, 1, 0, 0, 4, 0, 0, 0, compared]));
+  const { migrated, compare = [] } = link.ok ? link.value : {};
+  expect([migrated, compare.map(stockOf)]).toEqual([true, [MERGED]]);
+});
+
+test.each([
+  ['link', 'openLink', RELEASED],
+  ['run file', 'openFile', JSON.stringify(old({ scenario: SHARES }))],
+] as const)('the page says what became of an old %s', (_, open, text) => {
+  const theatre = openTheatre({});
+  theatre.app.actions.skipOpening();
+  theatre.frame();
+  theatre.app.actions[open](text);
+  theatre.until(({ notice }) => notice?.key === 'otherRevision');
+  expect(revisionText(en, theatre.state().notice!.parameters)).toContain(en.migrated);
+});
+
+test('simulate warns of it, for a link and for a file', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'cap-migrated-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const file = join(folder, 'run.json');
+  writeFileSync(file, JSON.stringify(old({ scenario: SHARES })));
+  for (const what of [RELEASED, file]) {
+    const { run, warnings } = sourceRun(what, CLI_WORDS.en);
+    expect(resolveScenario(run).ok).toBe(true);
+    expect(warnings.map(({ text }) => text)).toEqual([`Made with an older engine. ${en.migrated}`]);
+  }
+});

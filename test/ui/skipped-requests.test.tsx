@@ -1,0 +1,32 @@
+/** The page reports the requests of a scenario file that were never sent. */
+import { fireEvent, screen } from '@testing-library/react';
+import { expect, test, vi } from 'vitest';
+import type { Intervention } from '../../src/engine/index.ts';
+import { ms } from '../engine/runs.ts';
+import { pays, reads, triangle } from '../engine/small.ts';
+import { openHouse } from './house.tsx';
+
+vi.setConfig({ testTimeout: 120_000 });
+
+async function played(timeline: Intervention[]) {
+  const house = await openHouse({ free: true });
+  house.settle();
+  house.theatre.app.actions.openFile(JSON.stringify(triangle({}, { timeline })));
+  house.until(({ scenario, slice }) => scenario.name === 'triangle' && slice.time > ms(1500));
+  return house;
+}
+
+test('requests of a busy client are reported, once', async () => {
+  const house = await played([pays(1000, 'east', 5), reads(1001, 'east'), reads(1001.5, 'east')]);
+  const said = /^2 requests were skipped\. The first: east, at 1\.001.s\. A client waits/i;
+  expect(await screen.findByText(said, {}, { timeout: 60_000 })).toBeVisible();
+  fireEvent.click(screen.getByText(said).parentElement!.querySelector('button')!);
+  house.until(({ slice }) => slice.time > ms(2500));
+  expect(house.theatre.state().notice).toBeNull();
+});
+
+test('requests that were all sent are not', async () => {
+  const house = await played([pays(1000, 'east', 5), reads(1200, 'east'), reads(1200, 'west')]);
+  expect(house.theatre.state().slice.operations).toHaveLength(3);
+  expect(house.theatre.state().notice).toBeNull();
+});
