@@ -17,7 +17,8 @@ export function revisionText(words: RevisionMessages, replay: Replay): string {
   if (replay['same'] === 1) return `${made} ${words.same}`;
   return [
     made,
-    words.replayed({ now: at('now'), was: at('was') }),
+    // Without `same` it has not been replayed yet.
+    ...('same' in replay ? [words.replayed({ now: at('now'), was: at('was') })] : []),
     ...(differences.length === 0 ? [] : [words.since({ differences })]),
   ].join(' ');
 }

@@ -151,13 +151,13 @@ describe('from a terminal', () => {
     const { code, stdout } = await command(['check', file]);
     expect(code).toBe(1);
     expect(stdout.split('\n')[0]).toBe(
-      'good (register, 1 operation): one order explains every answer.',
+      'good (register, 1 operation): linearizable: one order explains every answer.',
     );
     expect(stdout).toContain(
-      'stale (register, 2 operations): contradicts itself, inevitably since event 3.',
+      'stale (register, 2 operations): not linearizable: a violation at event 3.',
     );
     const hindi = await command(['check', file, '--lang', 'hi']);
-    expect(hindi.stdout).toContain('ख़ुद से टकराती है');
+    expect(hindi.stdout).toContain('linearizable नहीं है');
   });
 });
 

@@ -170,16 +170,16 @@ describe('one run', () => {
   test('prints lines for people', async () => {
     const { code, stdout, stderr } = await command(CUT);
     expect([code, stderr]).toEqual([0, '']);
-    expect(stdout).toContain('every answer fits one story');
-    expect(stdout).toMatch(/^copies agree +caught up \d+ ms after the repair$/m);
+    expect(stdout).toContain('linearizable (as if there were one copy)');
+    expect(stdout).toMatch(/^convergence +replicas converged \d+ ms after the repair$/m);
     expect(stdout).toMatch(/^link +1\.[A-Za-z0-9_-]+$/m);
   });
 
   test('says of a run without questions that nobody asked, not that all answers fit', async () => {
     const { stdout } = await command(['simulate', 'mumbai', '--until', '12s']);
-    expect(stdout).toMatch(/^one story +nobody asked anything$/m);
+    expect(stdout).toMatch(/^consistency +no operations to check$/m);
     expect(stdout).toMatch(
-      /^copies agree +on all that was written up to \d+(\.\d{1,3})? s$|not by the end$/m,
+      /^convergence +replicas agree on all writes up to \d+(\.\d{1,3})? s$|replicas still differ at the end$/m,
     );
   });
 });

@@ -43,7 +43,7 @@ describe('bad input is refused in one sentence that names it', () => {
     [['mumbai', '--seed', '-1'], '--seed is a whole number'],
     [
       ['mumbai', '--set', 'services.main.write=7'],
-      'services.main.write: 7 copies are asked for, and there are only 5.',
+      'services.main.write: the quorum needs 7 replicas, and there are only 5.',
     ],
     [['mumbai', '--seed', '1e3'], '--seed'],
     [['mumbai', '--seed', '9007199254740993'], '--seed'],

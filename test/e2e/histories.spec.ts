@@ -69,7 +69,7 @@ const DAMAGED: readonly (readonly [name: string, text: string, reason: RegExp])[
   ],
   ['twice.log', '0 :invoke :read nil\n0 :invoke :read nil', /Line 2: Process 0 begins/],
   ['unasked.log', '0 :invoke :read nil\n1 :ok :read 3', /Line 2: Process 1 is told/],
-  ['picture.png', '\u0089PNG\r\n', /Line 1: This is no history/],
+  ['picture.png', '\u0089PNG\r\n', /Line 1: This is not a history/],
   ['empty.jsonl', '', /Line 1: There is no operation/],
 ];
 

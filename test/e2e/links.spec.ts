@@ -105,7 +105,7 @@ test('a link of another engine revision is replayed, and says so', async ({ page
     `./#${fragmentOf(run, 6_000_000, { prefixHash: 1, firstContradiction: 3_100_000 })}`,
   );
   await expect(toast(page)).toContainText(
-    /^Made with a newer engine\. Replayed here: first contradiction at [\d.]+\ss \(was 3\.1\ss\)\./,
+    /^Made with a newer engine\. Replayed here: first violation at [\d.]+\ss \(was 3\.1\ss\)\./,
   );
   await expectHash(page, replayed(run, 6_000_000).traceHash());
 });

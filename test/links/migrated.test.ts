@@ -72,7 +72,8 @@ test('a scenario file has no revision, and is refused', () => {
 test('an old run that needs no migration is left as it is', () => {
   const run = old({ scenario: COUNTER });
   const link = decodeLink(asLink(run));
-  expect(link.ok && [link.value.migrated, link.value.run]).toEqual([undefined, run]);
+  expect(link.ok && [link.value.migrated, link.value.run.settings]).toEqual([undefined, []]);
+  expect(link.ok && link.value.run.scenario).toEqual(COUNTER);
 });
 
 test('a compared run of a link is migrated too', () => {

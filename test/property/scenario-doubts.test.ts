@@ -41,7 +41,7 @@ test('a cable that outruns light is told of, with the time that may have been me
   expect(others).toEqual([]);
   expect(doubt).toMatchObject({ kind: 'too-fast', path: 'fibres.0.latency.micros' });
   expect(doubtText(await loadProblems('en'), doubt!)).toMatch(
-    /^mumbai–delhi, 1,1\d\d.km, takes at least 5\.6.ms one way in glass; is it 15.ms\?$/,
+    /^mumbai–delhi, 1,1\d\d.km, takes at least 5\.6.ms one way in fibre; is it 15.ms\?$/,
   );
 });
 

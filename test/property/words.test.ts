@@ -59,7 +59,7 @@ const PARAMETERS = {
   lamp: 'crashed',
   leads: true,
   stale: true,
-  differences: ['reads ask the nearest copies'],
+  differences: ['reads ask the nearest replicas'],
   groups: [{ places: ['Worli', 'BKC'], copies: 2, of: 5 }],
   amount: 400,
   sees: 500,

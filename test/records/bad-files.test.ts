@@ -17,7 +17,7 @@ const deep = (open: string, close: string): string => open.repeat(50_000) + clos
 /** The file, and what must be said of it. */
 const BAD: readonly (readonly [what: string, text: string, message: string])[] = [
   ['nothing', '\n \n', 'Line 1: There is no operation in it.'],
-  ['a letter', 'Dear Asha,\nhow are you?', 'Line 1: This is no history that we can read.'],
+  ['a letter', 'Dear Asha,\nhow are you?', 'Line 1: This is not a history that we can read.'],
   [
     'faults alone',
     '{:process :nemesis, :type :info, :f :start}',
@@ -33,21 +33,17 @@ const BAD: readonly (readonly [what: string, text: string, message: string])[] =
   ['a closing bracket too many', `${invoke}\n${ok}}`, 'Line 2: } closes nothing here.'],
   ['brackets crossed', `[${invoke}\n${ok})`, 'Line 2: ) cannot close the [ of line 1.'],
   ['no value', `${invoke}\n{:process 0, :type}`, 'Line 2: type has no value.'],
-  ['a field twice', `{:process 0, :process 1}`, 'Line 1: process stands twice'],
+  ['a field twice', `{:process 0, :process 1}`, 'Line 1: process appears twice'],
   ['no EDN', `{:process 0, :type :invoke, :f :read, :value null}`, 'Line 1: null is not EDN.'],
   ['a damaged nil', invoke.replace('nil', 'nl'), 'Line 1: nl is not EDN.'],
-  ['brackets in brackets', deep('[', ']'), 'Line 1: Lists stand in lists more than 32 deep.'],
-  ['tags of tags', `#a ${'#a '.repeat(50_000)}`, 'Line 1: Lists stand in lists more than 32 deep.'],
+  ['brackets in brackets', deep('[', ']'), 'Line 1: Lists are nested more than 32 deep.'],
+  ['tags of tags', `#a ${'#a '.repeat(50_000)}`, 'Line 1: Lists are nested more than 32 deep.'],
   [
     'discards of discards',
     `[0 ${'#_ '.repeat(50_000)}`,
-    'Line 1: Lists stand in lists more than 32 deep.',
+    'Line 1: Lists are nested more than 32 deep.',
   ],
-  [
-    'JSON in JSON',
-    `{"events":${deep('[', ']')}}`,
-    'Line 1: Lists stand in lists more than 32 deep.',
-  ],
+  ['JSON in JSON', `{"events":${deep('[', ']')}}`, 'Line 1: Lists are nested more than 32 deep.'],
   [
     'two at a time',
     `${invoke}\n${invoke}`,
@@ -61,7 +57,7 @@ const BAD: readonly (readonly [what: string, text: string, message: string])[] =
   [
     'a process that had gone',
     `${invoke}\n${ok.replace(':ok', ':info')}\n${invoke}`,
-    'Line 3: Process 0 goes on after an operation whose end nobody knows (line 2).',
+    'Line 3: Process 0 goes on after an operation whose outcome is unknown (line 2).',
   ],
   [
     'another answer',
@@ -90,13 +86,13 @@ const BAD: readonly (readonly [what: string, text: string, message: string])[] =
     'Line 1: process must be a name or a number, not [0].',
   ],
   ['a cas of one', '[0 :invoke :cas 1]', 'Line 1: cas needs two values, [old, new] here, not 1.'],
-  ['a number for an event', `[${invoke} 7]`, 'Line 1: 7 is no event.'],
+  ['a number for an event', `[${invoke} 7]`, 'Line 1: 7 is not an event.'],
   [
     'a transfer without balances',
     '[0 :invoke :transfer {:from 1 :to 2 :amount 5}]',
-    'Line 1: Of a bank the first balances must be known',
+    'Line 1: A bank needs its initial balances',
   ],
-  ['a damaged log', '0 :invoke :read nil\n0 :o# :read 3', 'Line 2: 0 :o# :read 3 is no event.'],
+  ['a damaged log', '0 :invoke :read nil\n0 :o# :read 3', 'Line 2: 0 :o# :read 3 is not an event.'],
   [
     'half a line of JSON',
     json([0, 'invoke', 'read', null]).slice(0, -3),
@@ -105,7 +101,7 @@ const BAD: readonly (readonly [what: string, text: string, message: string])[] =
   [
     'half of JSON for people',
     JSON.stringify({ id: 'a', events: [] }, null, 2).slice(0, -2),
-    'Line 1: This JSON is spread over several lines, and no whole value.',
+    'Line 1: This JSON is spread over several lines, and is incomplete.',
   ],
   ['no JSON', '{"id": “a”}', 'Line 1: “{"id": “a”}” is not JSON.'],
   ['another JSON', '{"name": "cap-local"}', 'Line 1: This is neither a history nor an event.'],

@@ -40,7 +40,7 @@ describe('a contradiction', () => {
     expect(explanationSentences(words, explainHistory(PROOF, STALE))).toEqual([
       'A is read → 0 by process 1, events 2 to 3.',
       'B is write 1 by process 0, events 0 to 1.',
-      'A must come after B, because B had ended before A began; yet A must come before B, because A did not see yet what B wrote.',
+      'A must come after B, because B had ended before A began; yet A must come before B, because A had not yet seen what B wrote.',
       'A could rightly have answered 1.',
     ]);
   });
@@ -122,7 +122,7 @@ describe('what has no contradiction of two', () => {
   it('a proof that is too long to tell still names who showed it', () => {
     expect(explanationSentences(words, explainUnproven(3, STALE))).toEqual([
       'A is read → 0 by process 1, events 2 to 3.',
-      'Until A ended there was an order, since then there is none. Why takes too many operations to tell.',
+      'One order explains the history until A ends, and none after that. The proof has too many operations to show.',
     ]);
   });
 });

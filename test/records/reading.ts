@@ -129,6 +129,7 @@ const ACTS: Readonly<Record<RecordedModel, readonly Act[]>> = {
     ['add', amount, null],
     ['read', fc.constant(null), amount],
   ],
+  unchecked: [read0, ['update', scalar, scalar]],
   merging: [read0, ['update', scalar, scalar]],
 };
 

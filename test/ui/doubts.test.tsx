@@ -23,7 +23,7 @@ it('a cable faster than light', async () => {
   );
   house.until(({ scenario }) => scenario.name === draft.name);
   const said = await screen.findByText(
-    /takes at least 5\.6.ms one way in glass; is it 15.ms\?/,
+    /takes at least 5\.6.ms one way in fibre; is it 15.ms\?/,
     {},
     SOON,
   );

@@ -25,6 +25,14 @@ test('requests of a busy client are reported, once', async () => {
   expect(house.theatre.state().notice).toBeNull();
 });
 
+test('those of one file are not reported of the next', async () => {
+  const house = await played([pays(1000, 'east', 5), reads(1001, 'east')]);
+  expect(house.theatre.state().notice?.key).toBe('skipped');
+  house.theatre.app.actions.openFile(JSON.stringify(triangle({}, { name: 'next' })));
+  house.until(({ scenario, slice }) => scenario.name === 'next' && slice.time > ms(1500));
+  expect(house.theatre.state().notice).toBeNull();
+});
+
 test('requests that were all sent are not', async () => {
   const house = await played([pays(1000, 'east', 5), reads(1200, 'east'), reads(1200, 'west')]);
   expect(house.theatre.state().slice.operations).toHaveLength(3);

@@ -151,16 +151,16 @@ describe('a link of another engine', () => {
 
   test('tells every way in which the verdict came out', () => {
     expect(said(violated, newer, ms(14_100))).toBe(
-      'Made with a newer engine. Replayed here: first contradiction at 2.7\u00a0s (was 14.1\u00a0s).',
+      'Made with a newer engine. Replayed here: first violation at 2.7\u00a0s (was 14.1\u00a0s).',
     );
     expect(said(violated, newer, null)).toBe(
-      'Made with a newer engine. Replayed here: first contradiction at 2.7\u00a0s (was none).',
+      'Made with a newer engine. Replayed here: first violation at 2.7\u00a0s (was none).',
     );
     expect(said(clean, newer, ms(14_100))).toBe(
-      'Made with a newer engine. Replayed here: no contradiction (was 14.1\u00a0s).',
+      'Made with a newer engine. Replayed here: no violation (was 14.1\u00a0s).',
     );
     expect(said(clean, newer, null)).toBe(
-      'Made with a newer engine. Replayed here: no contradiction, as before.',
+      'Made with a newer engine. Replayed here: no violation, as before.',
     );
   });
 
@@ -196,10 +196,10 @@ describe('a link of another engine', () => {
     const storm = { kind: 'storm', at: ms(1700), fibres: ISLAND, duration: ms(500) } as const;
     const quorums = runOf({ mode: 'tunable', interventions: [storm, ...hands] });
     expect(said(quorums, 2, null)).toMatch(
-      /^Made with an older engine\. Replayed here: .* New since then: reads ask the nearest copies; reads repair old copies before they answer; what a cable loses is sent again\.$/,
+      /^Made with an older engine\. Replayed here: .* New since then: reads ask the nearest replicas; read repair finishes before a read is answered; a message that a cable loses is retransmitted\.$/,
     );
     expect(said(clean, 2, null)).toBe(
-      'Made with an older engine. Replayed here: no contradiction, as before.',
+      'Made with an older engine. Replayed here: no violation, as before.',
     );
   });
 

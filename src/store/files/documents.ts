@@ -24,7 +24,7 @@ export type Opened =
   | {
       readonly ok: true;
       readonly link: Link;
-      /** What of a file can hardly be meant. */
+      /** What of a file can hardly be meant, or had to be migrated. */
       readonly doubt?: Notice;
     }
   | Refusal;
@@ -125,6 +125,11 @@ function asLink(file: RunFile): Opened {
     playhead: Math.min(playhead ?? last, RUN_END),
     ...(migrated && { migrated }),
   };
+  if (migrated) {
+    const since = differencesSince(run.engineRevision, scenario.value, run.interventions);
+    const parameters = { migrated: 1, differences: since.join(' ') };
+    return { ok: true, link, doubt: { key: 'otherRevision', parameters } };
+  }
   const written = writtenScenario(run);
   const [first, ...others] = [
     ...doubtsOfText(json),

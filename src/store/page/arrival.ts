@@ -29,6 +29,7 @@ export class Arrival {
   expect(link: Link, run: Run): void {
     this.pending = { link, run };
     this.returns = false;
+    this.skipped.expect();
     this.session.lookAt(link.shown);
   }
 
@@ -66,15 +67,15 @@ export class Arrival {
   /** Once its moment is on screen: says so if it is not exactly what was sent, and plays on. */
   check(): void {
     const { store, session, pending } = this;
-    if (!pending) this.skipped.check();
+    // Until it is loaded, the slice is that of the run before.
+    if (!session.busy) this.skipped.check();
     if (!pending || !session.settled) return;
     const { link, run } = pending;
     this.pending = null;
-    this.skipped.expect();
     const state = store.getState();
     // Somebody may have looked elsewhere or changed it on the way: that is not what was sent.
     const sent = state.run === run && session.playhead === link.playhead;
-    const notice = (sent || link.migrated) && this.workshop()?.replayNotice(link, state);
+    const notice = sent && this.workshop()?.replayNotice(link, state);
     if (notice) session.say(notice);
     else if (sent && this.returns) session.say({ key: 'restored', parameters: {} });
     if (link.playing) store.setState({ playing: true });

@@ -6,7 +6,7 @@ import type { Scenario } from '../../engine/index.ts';
 import type { Problem } from '../../store/draft/draft.ts';
 import type { Notice } from '../../store/state/state.ts';
 import type { Messages } from '../../words/en.ts';
-import { count } from '../../words/format.ts';
+import { count, exactSeconds } from '../../words/format.ts';
 import type { EditorMessages } from '../../words/load-editor.ts';
 import type { ProblemMessages } from '../../words/load-problems.ts';
 import { cutName, fibreName, personName, placeName } from '../../words/names.ts';
@@ -151,7 +151,7 @@ export function openedText(tongue: Tongue, notice: Notice): string {
   if (notice.key === 'skipped') {
     const { count: n, client, at } = notice.parameters;
     const who = personName(tongue.words, String(client));
-    return problems.skipped({ n: Number(n), who, at: exactTime(Number(at)) });
+    return problems.skipped({ n: Number(n), who, at: `${exactSeconds(Number(at))}\u00a0s` });
   }
   const { kind, others, ...parameters } = notice.parameters;
   if (others === undefined) {
