@@ -67,7 +67,9 @@ test('a file keeps the moment on screen, and a late payment gets its answer', as
 test('where the end was chosen, what comes after it is told', async () => {
   const { report, lines } = await told(put('run.json', saved), '--until', '30s');
   expect(report.simulatedMs).toBe(30_000);
-  expect(report.warnings).toEqual(['Left out: 1 act after 30 s. --until 95.8s plays all.']);
+  expect(report.warnings).toEqual([
+    'Left out: 1 intervention after 30 s. --until 95.8s plays all.',
+  ]);
   expect(lines).toEqual(report.warnings.map((text) => `Warning: ${text}`));
   // A story that is cut short is no news; one that goes on behind its own end is.
   const draft = smallDraft();
@@ -75,7 +77,9 @@ test('where the end was chosen, what comes after it is told', async () => {
   const story: Scenario = { ...draft, timeline: [cut] };
   expect((await told(put('story.json', story), '--until', '5s')).lines).toEqual([]);
   const late = await told(put('late.json', { ...story, duration: 10_000_000 }));
-  expect(late.report.warnings).toEqual(['Left out: 1 act after 10 s. --until 20s plays all.']);
+  expect(late.report.warnings).toEqual([
+    'Left out: 1 intervention after 10 s. --until 20s plays all.',
+  ]);
 });
 
 test('a rule that a file keeps from being what it says is told of, unless an option set it', async () => {

@@ -55,6 +55,6 @@ test('an unknown name is told with those there are, exit code 2', async () => {
   expect(code).toBe(2);
 
   const other = await command(['swarm', '--bug', 'no-dedupe', '--protocol', 'dynamo']);
-  expect(other.stderr).toBe('no-dedupe is a mistake of raft: leave out --protocol.\n');
+  expect(other.stderr).toBe('no-dedupe is a bug of raft: leave out --protocol.\n');
   expect(other.code).toBe(2);
 });
