@@ -13,8 +13,10 @@ export function revisionText(words: RevisionMessages, replay: Replay): string {
   const names = Object.entries(words.differences);
   const since = String(replay['differences']).split(' ');
   const differences = names.flatMap(([name, told]) => (since.includes(name) ? [told] : []));
-  const made = words.made({ newer }) + (replay['migrated'] === 1 ? ` ${words.migrated}` : '');
-  if (replay['same'] === 1) return `${made} ${words.same}`;
+  const isMigrated = replay['migrated'] === 1;
+  const made = words.made({ newer }) + (isMigrated ? ` ${words.migrated}` : '');
+  // A migrated run may differ later, although it is the same up to the link's moment.
+  if (replay['same'] === 1) return isMigrated ? made : `${made} ${words.same}`;
   return [
     made,
     // Without `same` it has not been replayed yet.

@@ -5,7 +5,7 @@ export const en = {
   made: (p: { newer: boolean }): string =>
     p.newer ? 'Made with a newer engine.' : 'Made with an older engine.',
   migrated:
-    'Its “shares” used last write wins, which sold stock twice. Here they merge, as a CRDT.',
+    'Its “shares” used last write wins, which could sell stock twice. Here they merge, as a CRDT.',
   same: 'Here it runs exactly as it did.',
   /** Micros of the first violation; null = none. */
   replayed: (p: { now: number | null; was: number | null }) =>

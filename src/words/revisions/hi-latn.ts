@@ -6,7 +6,7 @@ export const hiLatn: RevisionMessages = {
   made: (p) =>
     p.newer ? 'Yeh run naye engine se bana tha.' : 'Yeh run purane engine se bana tha.',
   migrated:
-    'Iske “shares” par last write wins laagu tha, jisse stock do baar bikta tha. Yahan woh CRDT ki tarah merge hote hain.',
+    'Iske “shares” par last write wins laagu tha, jisse stock do baar bik sakta tha. Yahan woh CRDT ki tarah merge hote hain.',
   same: 'Yahan bhi bilkul waisa hi chala.',
   replayed: (p) =>
     `Yahan phir chalaya: ${p.now === null ? 'koi violation nahi' : `pehla violation ${moment(p.now)} par`}` +

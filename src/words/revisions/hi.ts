@@ -5,7 +5,7 @@ import type { RevisionMessages } from './en.ts';
 export const hi: RevisionMessages = {
   made: (p) => (p.newer ? 'यह रन नए इंजन से बना था।' : 'यह रन पुराने इंजन से बना था।'),
   migrated:
-    'इसके “shares” पर last write wins लागू था, जिससे स्टॉक दो बार बिकता था। यहाँ वे CRDT की तरह मर्ज होते हैं।',
+    'इसके “shares” पर last write wins लागू था, जिससे स्टॉक दो बार बिक सकता था। यहाँ वे CRDT की तरह मर्ज होते हैं।',
   same: 'यहाँ भी बिल्कुल वैसा ही चला।',
   replayed: (p) =>
     `यहाँ फिर चलाया: ${p.now === null ? 'कोई violation नहीं' : `पहला violation ${moment(p.now)} पर`}` +
