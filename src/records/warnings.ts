@@ -16,6 +16,7 @@ export type RecordWarningKind =
   | 'nil-reads'
   | 'unchecked'
   | 'final-reads-differ'
+  | 'not-registers'
   | 'behind';
 
 export interface RecordWarning {

@@ -24,7 +24,7 @@ export type Opened =
   | {
       readonly ok: true;
       readonly link: Link;
-      /** What of a file can hardly be meant. */
+      /** What of a file can hardly be meant, or had to be migrated. */
       readonly doubt?: Notice;
     }
   | Refusal;
@@ -110,7 +110,7 @@ export function openKept(text: string, playhead: Micros): Link | null {
 }
 
 function asLink(file: RunFile): Opened {
-  const { run, playhead, json } = file;
+  const { run, playhead, json, migrated } = file;
   const scenario = resolveScenario(run);
   if (!scenario.ok) {
     const { problem } = scenario;
@@ -119,7 +119,17 @@ function asLink(file: RunFile): Opened {
     return refusal('file', { ...problem, parameters }, json.value);
   }
   const last = run.interventions.reduce((end, act) => Math.max(end, act.at), CURTAIN);
-  const link = { ...UNSAID, run, playhead: Math.min(playhead ?? last, RUN_END) };
+  const link = {
+    ...UNSAID,
+    run,
+    playhead: Math.min(playhead ?? last, RUN_END),
+    ...(migrated && { migrated }),
+  };
+  if (migrated) {
+    const since = differencesSince(run.engineRevision, scenario.value, run.interventions);
+    const parameters = { migrated: 1, differences: since.join(' ') };
+    return { ok: true, link, doubt: { key: 'otherRevision', parameters } };
+  }
   const written = writtenScenario(run);
   const [first, ...others] = [
     ...doubtsOfText(json),
@@ -146,6 +156,7 @@ export function replayNotice(link: Link, state: State): Notice | null {
       newer: engineRevision > ENGINE_REVISION ? 1 : 0,
       same: link.prefixHash === state.slice.prefixHash ? 1 : 0,
       differences: differencesSince(engineRevision, state.scenario, interventions).join(' '),
+      ...(link.migrated && { migrated: 1 }),
       ...(now === undefined ? {} : { now }),
       ...(was === null ? {} : { was }),
     },

@@ -6,12 +6,14 @@ import { spokenBy } from '../files/spoken.ts';
 import { CURTAIN } from '../run/first-run.ts';
 import type { Session } from '../run/session.ts';
 import type { State } from '../state/state.ts';
+import { SkippedRequests } from './skipped-requests.ts';
 import type { Workshop } from './workshop.ts';
 
 export class Arrival {
   private readonly store: StoreApi<State>;
   private readonly session: Session;
   private readonly workshop: () => Workshop | null;
+  private readonly skipped: SkippedRequests;
   /** With the run that was made of it. */
   private pending: { readonly link: Link; readonly run: Run } | null = null;
   /** It is where somebody was before a reload. */
@@ -21,11 +23,13 @@ export class Arrival {
     this.store = store;
     this.session = session;
     this.workshop = workshop;
+    this.skipped = new SkippedRequests(store);
   }
 
   expect(link: Link, run: Run): void {
     this.pending = { link, run };
     this.returns = false;
+    this.skipped.expect();
     this.session.lookAt(link.shown);
   }
 
@@ -57,11 +61,14 @@ export class Arrival {
   /** Another run is wanted. */
   forget(): void {
     this.pending = null;
+    this.skipped.forget();
   }
 
   /** Once its moment is on screen: says so if it is not exactly what was sent, and plays on. */
   check(): void {
     const { store, session, pending } = this;
+    // Until it is loaded, the slice is that of the run before.
+    if (!session.busy) this.skipped.check();
     if (!pending || !session.settled) return;
     const { link, run } = pending;
     this.pending = null;
