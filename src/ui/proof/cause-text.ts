@@ -56,7 +56,17 @@ export function causeText(says: ProofMessages, all: Case, violation: FoundViolat
   return isOnItsWay ? words.lag(at) : words.raced(told);
 }
 
-/** The same in a few words, beside the map that shows it. */
+/** Both sides of a partition confirmed a write. Behind a one-way block, one side still hears the other. */
+export function isSplitBrain(all: Case, violation: FoundViolation): boolean {
+  const { kind, pair } = violation.cause;
+  const missed = missedIn(all, violation);
+  if (kind !== 'cut' || pair || !missed) return false;
+  return [missed.write, missed.reader].every(
+    ({ op, outcome }) => op.f !== 'read' && outcome === 'ok',
+  );
+}
+
+/** The cause in a few words, beside the map that shows it. */
 export function momentText(says: ProofMessages, all: Case, violation: FoundViolation): string {
   const missed = missedIn(all, violation);
   if (!missed?.host) return causeText(says, all, violation);

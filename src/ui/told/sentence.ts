@@ -65,7 +65,7 @@ export function sentenceOf(tongue: Tongue, line: ChronicleLine): string {
     case 'healed':
       return says[happening.kind]({ cables: parts.cables });
     case 'switched':
-      return says.switched({ rule: tongue.words.rules[happening.mode as Mode].name });
+      return says.switched({ rule: tongue.words.rules[happening.mode as Mode].term });
     case 'died':
       return deathSentence(tongue, parts, happening);
     case 'touched':

@@ -8,17 +8,17 @@ export const en = {
   crowd: {
     title: 'Service time and overload',
     lead: 'Replicas take time to handle a message. Choose heavy traffic to fill their queues.',
-    work: 'How long a copy works on a message',
+    work: 'Service time per message',
     noTime: 'No time',
     workFor: (p: { millis: string }) => `${p.millis} ms`,
     workMeans:
-      'When messages come faster than a copy works, they wait in its queue of 32; what finds it full is refused at once, by load. Engineers say overload.',
+      'When messages come faster than a replica handles them, they wait in its queue of 32. A request that finds the queue full is refused at once: that is overload.',
     soFar: 'So far',
     overload: (p: { n: number; of: number }) =>
       `${count(p.n)} of ${plural(p.of, 'request', 'requests')} refused for overload.`,
     waiting: (p: { place: string; n: number }) =>
-      `Most waits at ${p.place}: ${plural(p.n, 'message', 'messages')}.`,
-    noQueue: 'Nothing waits anywhere.',
+      `The longest queue is at ${p.place}: ${plural(p.n, 'message', 'messages')}.`,
+    noQueue: 'All queues are empty.',
     show: 'Show the refused ones',
   },
 };

@@ -1,6 +1,6 @@
 /** English: histories brought to the page, and taken from it. The shape of the other languages. */
 import { count, exactMoment } from '../format.ts';
-import { RULE_TERMS, TERMS, UNDER_CUT_TERMS } from './terms.ts';
+import { RULE_TERMS, SHORT_TERMS, TERMS, UNDER_CUT_TERMS } from './terms.ts';
 
 interface Counts {
   readonly ok: number;
@@ -19,7 +19,7 @@ const are = (n: number, one: string, many: string): string => (n === 1 ? one : m
 
 export const en = {
   title: 'Check a history',
-  lead: 'Did a system tell everybody one story? Bring what its clients asked and were told: we look for one order that explains every answer.',
+  lead: 'Is a history linearizable, as if there were one copy? Bring what a system’s clients asked and were told: we look for one order that explains every answer.',
   choose: 'Choose a file',
   drop: 'or drop one anywhere on this page',
   formats:
@@ -32,13 +32,13 @@ export const en = {
   stopped: 'Stopped by you. What is here was judged before that.',
   failures: {
     unreadable: 'The file can no longer be read. Choose it once more.',
-    broke: 'The check itself gave way, so this says nothing about the file. Try it once more.',
+    broke: 'The checker itself failed, so this says nothing about the file. Try it once more.',
   },
 
   headline: ({ ok, violated, unknown, broken }: Counts): string => {
     const of = count(ok + violated + unknown + broken);
     if (violated > 0) {
-      return `${count(violated)} of ${of} histories ${are(violated, 'contradicts itself', 'contradict themselves')}.`;
+      return `${count(violated)} of ${of} histories ${are(violated, 'has a violation', 'have violations')}.`;
     }
     if (broken > 0) return `${count(broken)} of ${of} histories cannot be read.`;
     if (unknown > 0)
@@ -59,7 +59,8 @@ export const en = {
   all: 'All histories',
 
   /** Of transactions: without the clock there is an order. */
-  againstClock: 'Only an order against the clock explains every answer.',
+  againstClock:
+    'Serializable, but not strictly: only an order against real time explains every answer.',
   verdicts: {
     violated: 'No order explains every answer.',
     broken: 'This history cannot be read.',
@@ -68,9 +69,9 @@ export const en = {
   },
   convergence: { ok: 'The replicas converge.', violated: 'The replicas do not converge.' },
   levels: {
-    violated: 'It breaks a promise.',
+    violated: 'It violates a consistency model.',
     unknown: 'Not decided, which is no yes.',
-    ok: 'It keeps every promise that we can check.',
+    ok: 'It satisfies every consistency model that we can check.',
   },
   about: (p: { id: string; what: string }) => `${p.id}: ${p.what}.`,
   /** `at` is the event that made it so, and its line where it has one. */
@@ -78,7 +79,8 @@ export const en = {
   undecided: {
     unanswered: 'No operation has an answer that could be checked.',
     unsettled: 'The history ends without a read after the last addition.',
-    merges: 'Its copies merge what others wrote: it is no register, and no one order is promised.',
+    merges:
+      'Its replicas merge writes, as a CRDT does: it is no register, and linearizability is not guaranteed.',
     budget: 'The search reached its limit.',
     undecided: 'Some values were written more than once, so a read does not tell whose it saw.',
   },
@@ -86,20 +88,20 @@ export const en = {
   why: 'Why',
   judgedAs: 'Judged as',
   guessed:
-    'The file does not say what the system promised to be. Its operations suggest this; the others in the list would do, too.',
+    'The file does not name its data model. Its operations suggest this one; the others in the list would do, too.',
   models: {
     register: 'one value that is read and written',
-    merging: 'data whose copies merge what others wrote; nothing is judged',
-    'update-register': 'one value; a change starts from the version it saw',
-    'cas-register': 'one value, also changed only if it is still the expected one',
-    'cas-jepsen': 'the same; a read of nothing says nothing',
-    'cas-strict': 'the same; a refused change says that the value was another',
-    'kv-append': 'texts by key, that are put and added to',
+    merging: 'a CRDT, data that merges; nothing is checked',
+    'update-register': 'one value; an update starts from the version it read',
+    'cas-register': 'one value, with compare-and-set (CAS)',
+    'cas-jepsen': 'the same; an empty read says nothing',
+    'cas-strict': 'the same; a failed CAS says that the value was another',
+    'kv-append': 'strings by key, with put and append',
     mutex: 'a lock that one client holds at a time',
     'multi-register': 'several values that are read and written together',
     'rw-register': 'transactions on registers',
     'list-append': 'transactions that append to lists and read them',
-    'unordered-queue': 'a queue that promises no order',
+    'unordered-queue': 'a queue that guarantees no order',
     queue: 'what is put in comes out once, in order',
     bank: 'accounts; money moves and none is made',
     set: 'what was added stays until it is removed',
@@ -116,17 +118,17 @@ export const en = {
   notWritten: 'The file could not be written. Try it once more.',
 
   ladder: {
-    title: 'Promises kept and broken',
-    lead: 'From the strongest promise to the weakest. Whoever keeps one keeps all that hang below it.',
-    climbing: 'Holding the answers against each promise',
-    gaveWay: 'The check itself gave way, so this says nothing. Open the panel once more.',
+    title: 'Consistency models',
+    lead: 'A consistency model says which answers clients may get. They run from the strongest to the weakest; a model implies the weaker ones that it builds on.',
+    climbing: 'Checking the history against each model',
+    gaveWay: 'The checker itself failed, so this says nothing. Open the panel once more.',
     otherObjects:
-      'These promises are about values that are read and written, not about this history.',
-    untested: 'No answer has put a promise to the test yet.',
-    allHold: 'Every promise held so far.',
+      'These consistency models are about values that are read and written, not about this history.',
+    untested: 'No answer has put a model to the test yet.',
+    allHold: 'Every model held so far.',
     broken: (p: { n: number; of: number }) =>
-      `${count(p.n)} of ${count(p.of)} promises ${are(p.n, 'is', 'are')} broken.`,
-    noneBroken: 'No promise is broken so far.',
+      `${count(p.n)} of ${count(p.of)} models ${are(p.n, 'is', 'are')} violated.`,
+    noneBroken: 'No model is violated so far.',
     counts: (p: { reads: number; concurrent: number; pending: number }) =>
       [
         `Checked on ${count(p.reads)} ${are(p.reads, 'answer', 'answers')}.`,
@@ -136,162 +138,151 @@ export const en = {
         ...(p.pending === 0 ? [] : [`${count(p.pending)} pending.`]),
       ].join(' '),
     upTo: (p: { at: number }) => `Up to ${exactMoment(p.at)}.`,
-    cut: 'network cut',
+    cut: 'network partition',
     underCut: {
-      unavailable: 'While the network is cut, no system keeps these and answers everybody',
-      sticky: 'Possible even then, if you keep to your copy',
-      total: 'Always possible',
+      unavailable: 'in a network partition, no system keeps these and answers every client',
+      sticky: 'possible in a partition, if each client keeps to one replica',
+      total: 'possible in a partition, from any replica',
     },
     underCutTerms: UNDER_CUT_TERMS,
     terms: TERMS,
+    shortTerms: SHORT_TERMS,
     standings: {
       held: (p: { n: number }) =>
         `Held so far: ${p.n === 1 ? 'the one answer fits' : `all ${count(p.n)} answers fit`}`,
-      agreed: 'Held so far: all copies came to agree',
-      broken: 'Broken',
+      agreed: 'Held so far: all replicas converged',
+      broken: 'Violated',
       vacuous: 'Nothing has put it to the test yet, so this says nothing',
-      undecided: 'Not decided: some answers do not tell whose change they saw',
+      undecided: 'Not decided: some reads do not tell whose write they saw',
       budget: 'Not decided: the search reached its limit',
-      unsettled: 'Not decided yet: it is about the end, and copies may still come to agree',
+      unsettled: 'Not decided yet: the replicas may still converge',
       other: 'Not decided: the answers alone cannot tell',
     },
     evidence: 'See the evidence',
     models: {
       linearizable: {
-        name: 'As if there were one copy',
-        short: 'one copy',
-        means: 'Once anyone has been told, nobody is told something older.',
+        name: 'as if there were one copy',
+        means:
+          'Every operation takes effect at one instant between its request and its answer. Once anyone has been told, nobody is told something older.',
       },
       sequential: {
-        name: 'One order for everybody',
-        short: 'one order',
-        means: 'All see the same order of changes, though some may see it late.',
+        name: 'one order for everybody',
+        means:
+          'All clients see one order of operations, which keeps each client’s own order but need not follow real time.',
       },
       'bounded-staleness': {
-        name: 'Never far behind',
-        short: 'never far behind',
-        means: 'No answer misses more than 10 changes, or any for longer than 5\u00a0s.',
+        name: 'never far behind',
+        means: 'No read misses more than 10 writes, or any write for longer than 5\u00a0s.',
       },
       causal: {
-        name: 'Cause before effect, for each person',
-        short: 'cause first',
-        means: 'What each person sees is one story in which causes come first.',
+        name: 'cause before effect, for each client',
+        means:
+          'Each client sees the writes in one order in which causes come first. Papers call this form causal memory.',
       },
       'causal-convergence': {
-        name: 'Cause before effect, and one winner',
-        short: 'cause first, one winner',
-        means: 'Causes come first, and of two rival changes the same one wins for all.',
+        name: 'cause before effect, and one winner',
+        means: 'Causes come first, and of two concurrent writes the same one wins for all.',
       },
       'weak-causal': {
-        name: 'No effect without its cause',
-        short: 'no effect alone',
-        means: 'Whoever sees a change is not shown a time before what led to it.',
+        name: 'no effect without its cause',
+        means: 'A client that sees a write also sees the writes that led to it.',
       },
       pram: {
-        name: 'Each person’s changes in their order',
-        short: 'each in order',
-        means: 'What one person did, everybody sees in the order it was done.',
+        name: 'each client’s writes in their order',
+        means: 'Everybody sees one client’s writes in the order they were made.',
       },
       'read-atomic': {
-        name: 'All of a change, or none of it',
-        short: 'all or none',
+        name: 'all of a transaction, or none of it',
         means:
-          'Nobody sees half of what was done together, and each person sees what they did before. Without the second part (monotonic atomic view) it is always possible.',
+          'Nobody sees half of a transaction, and each client sees its own earlier ones. Without the second part (monotonic atomic view) it is totally available.',
       },
       'read-committed': {
-        name: 'Nothing half-done',
-        short: 'nothing half-done',
-        means: 'Nobody sees what was refused or taken back.',
+        name: 'nothing half-done',
+        means: 'Nobody reads a write that was refused or rolled back.',
       },
       'read-your-writes': {
-        name: 'What you changed, you see',
-        short: 'you see your own',
-        means: 'After “Paid” your own payment is there.',
+        name: 'what you changed, you see',
+        means: 'A client’s read sees its own earlier writes: after “Paid”, your payment is there.',
       },
       'monotonic-reads': {
-        name: 'What you saw never goes back',
-        short: 'never back',
-        means: 'Look again, and it is as new as before, or newer.',
+        name: 'what you saw never goes back',
+        means: 'Read again, and the value is as new as before, or newer.',
       },
       'monotonic-writes': {
-        name: 'Your changes arrive in their order',
-        short: 'yours in order',
-        means: 'Nobody sees your second change without your first.',
+        name: 'your writes arrive in their order',
+        means: 'Nobody sees your second write without your first.',
       },
       'writes-follow-reads': {
-        name: 'A change brings what it started from',
-        short: 'with its reason',
-        means: 'Who sees your change also sees what you had seen before it.',
+        name: 'a write brings what it started from',
+        means: 'Whoever sees your write also sees what you had read before it.',
       },
       'strong-eventual': {
-        name: 'Same changes, same state',
-        short: 'same changes, same state',
-        means: 'Copies that got the same changes show the same.',
+        name: 'same writes, same state',
+        means: 'Replicas that have received the same writes show the same value, as CRDTs do.',
       },
       eventual: {
-        name: 'In the end all copies agree',
-        short: 'agree in the end',
-        means: 'Once changes stop and messages arrive, every copy shows the same.',
+        name: 'in the end all replicas agree',
+        means: 'Once writes stop and messages arrive, all replicas converge to the same value.',
       },
     },
   },
 
   rules: {
-    title: 'What a business asks, whatever the model',
+    title: 'Invariants: what the business needs, whatever the model',
     held: (p: { n: number }) => `Held so far: checked ${count(p.n)} ${are(p.n, 'time', 'times')}`,
     terms: RULE_TERMS,
     names: {
       doubleBooking: {
-        name: 'Nothing is promised twice',
-        means: 'No two confirmed changes start from the same state.',
+        name: 'nothing is given twice',
+        means: 'No two confirmed writes start from the same version.',
       },
       overselling: {
-        name: 'Never more out than was there',
+        name: 'never more out than was there',
         means: 'All that was paid out had been paid in.',
       },
       negative: {
-        name: 'No balance below zero',
-        means: 'Nobody is told of less than nothing.',
+        name: 'never below zero',
+        means: 'No answer shows a balance below zero.',
       },
       bank: {
-        name: 'Money moves, and none is made',
+        name: 'money moves, and none is made',
         means: 'Whoever reads all accounts finds the same total, and no debt.',
       },
       set: {
-        name: 'What was added stays',
+        name: 'what was added stays',
         means: 'Once confirmed or seen it is in every later answer.',
       },
       counter: {
-        name: 'The count adds up',
+        name: 'the count adds up',
         means: 'Every answer is a sum of what had been added by then.',
       },
       queue: {
-        name: 'What goes in comes out once',
+        name: 'what goes in comes out once',
         means: 'Nothing is lost, doubled or made up.',
       },
       uniqueIds: {
-        name: 'Each id is given once',
+        name: 'each id is given once',
         means: 'No two answers are the same.',
       },
     },
     /** `of` is an account, a wallet or an element, as the history calls it. */
     breaches: {
       'double-booking': (p: Breach) =>
-        `Broken: two changes of “${p.of}” started from the same state, and both were confirmed`,
+        `Violated: two writes to “${p.of}” started from the same version, and both were confirmed`,
       overselling: (p: Breach) =>
-        `Broken: ${count(p.found)} went out of “${p.of}”, where there never was more than ${count(p.expected)}`,
-      negative: (p: Breach) => `Broken: “${p.of}” stood at ${count(p.found)}`,
+        `Violated: ${count(p.found)} went out of “${p.of}”, where there never was more than ${count(p.expected)}`,
+      negative: (p: Breach) => `Violated: “${p.of}” stood at ${count(p.found)}`,
       total: (p: Breach) =>
-        `Broken: all accounts together held ${count(p.found)}, not ${count(p.expected)}`,
-      missing: (p: Breach) => `Broken: the account “${p.of}” was missing`,
-      lost: (p: Breach) => `Broken: “${p.of}” was there, and then never again`,
-      duplicate: (p: Breach) => `Broken: “${p.of}” was there twice`,
+        `Violated: all accounts together held ${count(p.found)}, not ${count(p.expected)}`,
+      missing: (p: Breach) => `Violated: the account “${p.of}” was missing`,
+      lost: (p: Breach) => `Violated: “${p.of}” was there, and then never again`,
+      duplicate: (p: Breach) => `Violated: “${p.of}” was there twice`,
       counter: (p: Breach) =>
-        `Broken: the answer was ${count(p.found)}; the nearest possible was ${count(p.expected)}`,
-      unexpected: (p: Breach) => `Broken: “${p.of}” came out, and nobody had put it in`,
+        `Violated: the answer was ${count(p.found)}; the nearest possible was ${count(p.expected)}`,
+      unexpected: (p: Breach) => `Violated: “${p.of}” came out, and nobody had put it in`,
       duplicated: (p: Breach) =>
-        `Broken: “${p.of}” came out ${count(p.found)} times, and went in ${count(p.expected)}`,
-      twice: (p: Breach) => `Broken: “${p.of}” was given twice`,
+        `Violated: “${p.of}” came out ${count(p.found)} times, and went in ${count(p.expected)}`,
+      twice: (p: Breach) => `Violated: “${p.of}” was given twice`,
     },
   },
 };

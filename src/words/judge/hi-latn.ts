@@ -1,11 +1,11 @@
 /** Hinglish: histories brought to the page, and taken from it. */
 import { count, exactMoment } from '../format.ts';
 import type { JudgeMessages } from './en.ts';
-import { RULE_TERMS, TERMS, UNDER_CUT_TERMS } from './terms.ts';
+import { RULE_TERMS, SHORT_TERMS, TERMS, UNDER_CUT_TERMS } from './terms.ts';
 
 export const hiLatn: JudgeMessages = {
   title: 'History jaanchiye',
-  lead: 'Kya system ne sabko ek hi kahani sunayi? Uske clients ne kya poocha aur kya jawab mila, woh file laiye: hum aisa order dhoondhte hain jismein har jawab sahi baithe.',
+  lead: 'Kya history linearizable hai, jaise ek hi copy ho? System ke clients ne kya poocha aur kya jawab mila, woh file laiye: hum aisa order dhoondhte hain jismein har jawab sahi baithe.',
   choose: 'File chuniye',
   drop: 'ya is page par kahin bhi chhod dijiye',
   formats:
@@ -24,7 +24,7 @@ export const hiLatn: JudgeMessages = {
 
   headline: ({ ok, violated, unknown, broken }) => {
     const of = count(ok + violated + unknown + broken);
-    if (violated > 0) return `Khud se takrati histories: ${of} mein se ${count(violated)}.`;
+    if (violated > 0) return `Violation wali histories: ${of} mein se ${count(violated)}.`;
     if (broken > 0) return `Jo histories padhi nahi ja saki: ${of} mein se ${count(broken)}.`;
     if (unknown > 0) return `Jin histories ka faisla nahi hua: ${of} mein se ${count(unknown)}.`;
     return `Sahi histories: ${of} mein se ${of}.`;
@@ -41,7 +41,8 @@ export const hiLatn: JudgeMessages = {
   firstOnly: (p) => `List mein sirf pehli ${count(p.n)} hain.`,
   all: 'Saari histories',
 
-  againstClock: 'Har jawab sirf aise order mein sahi baithta hai jo ghadi ke ulat hai.',
+  againstClock:
+    'Serializable hai, par strict serializable nahi: har jawab sirf aise order mein sahi baithta hai jo real time ke ulat hai.',
   verdicts: {
     violated: 'Yeh jawab kisi order mein nahi baithte.',
     broken: 'Yeh history padhi nahi ja sakti.',
@@ -50,9 +51,9 @@ export const hiLatn: JudgeMessages = {
   },
   convergence: { ok: 'Replicas converge karte hain.', violated: 'Replicas converge nahi karte.' },
   levels: {
-    violated: 'Ek vaada toota.',
+    violated: 'Ek consistency model ka violation hua.',
     unknown: 'Faisla nahi hua. Isko haan mat samajhiye.',
-    ok: 'Jitne vaade hum jaanch sakte hain, sab nibhaye.',
+    ok: 'Jitne consistency models hum jaanch sakte hain, yeh un sab par khari utarti hai.',
   },
   about: (p) => `${p.id}: ${p.what}.`,
   since: (p) => `${p.at} ke baad koi order nahi bachta.`,
@@ -60,7 +61,7 @@ export const hiLatn: JudgeMessages = {
     unanswered: 'Kisi operation ka aisa jawab nahi hai jo jaancha ja sake.',
     unsettled: 'Aakhri add ke baad history mein koi read nahi hai.',
     merges:
-      'Copies ek doosre ke badlaav merge karti hain: yeh register nahi hai, aur ek hi kram ka vaada nahi hai.',
+      'Iske replicas CRDT ki tarah writes merge karte hain: yeh register nahi hai, aur linearizability ki guarantee nahi hai.',
     budget: 'Khoj apni limit tak pahunch gayi.',
     undecided:
       'Kuch values ek se zyada baar likhi gayi, isliye read se pata nahi chalta ki kiski dikhi.',
@@ -69,27 +70,26 @@ export const hiLatn: JudgeMessages = {
   why: 'Kyun',
   judgedAs: 'Kya maan kar jaancha',
   guessed:
-    'File nahi batati ki system ne kya hone ka vaada kiya tha. Operations dekhkar yeh chuna gaya; list ke baaki models bhi chalenge.',
+    'File mein data model ka naam nahi hai. Operations dekhkar yeh chuna gaya; list ke baaki models bhi chalenge.',
   models: {
     register: 'ek value, jo padhi aur likhi jaati hai',
-    merging: 'data jis mein copies ek doosre ke badlaav merge karti hain; iski jaanch nahi hoti',
-    'update-register': 'ek value; badlaav usi version se shuru hota hai jo dikha tha',
-    'cas-register':
-      'ek value; ek badlaav aisa bhi, jo tabhi hota hai jab value wahi ho jo sochi thi',
+    merging: 'CRDT, yaani merge hone wala data; iski jaanch nahi hoti',
+    'update-register': 'ek value; update usi version se shuru hota hai jo usne padha tha',
+    'cas-register': 'ek value, compare-and-set (CAS) ke saath',
     'cas-jepsen': 'wahi; khaali read se kuch pata nahi chalta',
-    'cas-strict': 'wahi; mana kiya hua badlaav batata hai ki value doosri thi',
-    'kv-append': 'har key ka text, jo likha aur badhaya jaata hai',
+    'cas-strict': 'wahi; fail hua CAS batata hai ki value doosri thi',
+    'kv-append': 'har key ki ek string, put aur append ke saath',
     mutex: 'ek lock, jo ek time par ek hi client ke paas hota hai',
     'multi-register': 'kai values, jo saath padhi aur likhi jaati hain',
     'rw-register': 'registers par transactions',
     'list-append': 'transactions jo list mein jodti aur padhti hain',
-    'unordered-queue': 'queue, jismein order ka vaada nahi',
+    'unordered-queue': 'queue, jismein order ki guarantee nahi hai',
     queue: 'jo daala, woh ek hi baar nikalta hai, usi order mein',
     bank: 'khaate; paisa khaate se khaate mein jaata hai, badhta nahi',
     set: 'jo joda, woh hatane tak rehta hai',
     counter: 'ek number, jismein jodte hain',
-    'eventual-set': 'set, jiske replicas ko bas aakhir mein milna hai',
-    'eventual-counter': 'counter, jiske replicas ko bas aakhir mein milna hai',
+    'eventual-set': 'set, jiske replicas ko bas converge hona hai',
+    'eventual-counter': 'counter, jiske replicas ko bas converge hona hai',
   },
 
   run: 'Screen wala run',
@@ -100,185 +100,179 @@ export const hiLatn: JudgeMessages = {
   notWritten: 'File likhi nahi ja saki. Phir se kijiye.',
 
   ladder: {
-    title: 'Vaade: nibhe aur toote',
-    lead: 'Sabse pakke vaade se sabse halke tak. Jo ek nibhata hai, woh uske neeche wale bhi nibhata hai.',
-    climbing: 'Har vaade par jawabon ki parakh chal rahi hai',
+    title: 'Consistency models',
+    lead: 'Consistency model batata hai ki clients ko kaun se jawab mil sakte hain. Sabse strong model upar hai; jo ek model nibhata hai, woh usmein shaamil weak models bhi nibhata hai.',
+    climbing: 'History ko har model par jaancha ja raha hai',
     gaveWay: 'Jaanch khud ruk gayi, isliye isse kuch pata nahi chalta. Panel phir se kholiye.',
     otherObjects:
-      'Yeh vaade aisi values ke hain jinko read aur write karte hain, is history ke nahi.',
-    untested: 'Ab tak kisi jawab ne kisi vaade ko nahi parkha.',
-    allHold: 'Ab tak har vaada nibha.',
+      'Yeh consistency models read aur write hone wali values ke liye hain, is history ke liye nahi.',
+    untested: 'Ab tak kisi jawab se kisi model ki parakh nahi hui.',
+    allHold: 'Ab tak har model nibha hai.',
     broken: (p) =>
-      `${count(p.of)} mein se ${count(p.n)} ${p.n === 1 ? 'vaada toota' : 'vaade toote'}.`,
-    noneBroken: 'Ab tak koi vaada nahi toota.',
+      `${count(p.of)} mein se ${count(p.n)} ${p.n === 1 ? 'model' : 'models'} ka violation hua.`,
+    noneBroken: 'Ab tak kisi model ka violation nahi hua.',
     counts: (p) =>
       [
         `${count(p.reads)} ${p.reads === 1 ? 'jawab' : 'jawabon'} par parkha.`,
         p.concurrent === 0
           ? 'Ek hi value par koi do operations saath nahi chale, yaani parakh aasaan thi.'
-          : `Operations ki ${count(p.concurrent)} ${p.concurrent === 1 ? 'jodi' : 'jodiyan'} saath-saath ${p.concurrent === 1 ? 'chali' : 'chali'}.`,
+          : `Operations ki ${count(p.concurrent)} ${p.concurrent === 1 ? 'jodi' : 'jodiyan'} saath-saath chali.`,
         ...(p.pending === 0 ? [] : [`${count(p.pending)} pending.`]),
       ].join(' '),
     upTo: (p) => `${exactMoment(p.at)} tak.`,
-    cut: 'network kata',
+    cut: 'network partition',
     underCut: {
-      unavailable: 'Network kata ho, toh koi system inko nibhakar sabko jawab nahi de sakta',
-      sticky: 'Tab bhi mumkin, agar har baar usi copy se poocha jaye',
-      total: 'Hamesha mumkin',
+      unavailable:
+        'network partition mein koi system inko nibhate hue har client ko jawab nahi de sakta',
+      sticky: 'partition mein bhi mumkin, agar har client ek hi replica se poochta rahe',
+      total: 'partition mein bhi mumkin, kisi bhi replica se',
     },
     underCutTerms: UNDER_CUT_TERMS,
     terms: TERMS,
+    shortTerms: SHORT_TERMS,
     standings: {
       held: (p) =>
         p.n === 1
           ? 'Ab tak nibha: ek hi jawab tha, woh sahi'
           : `Ab tak nibha: saare ${count(p.n)} jawab sahi`,
-      agreed: 'Ab tak nibha: saari copies ek jaisi ho gayi',
-      broken: 'Toota',
+      agreed: 'Ab tak nibha: saare replicas converge ho gaye',
+      broken: 'Violation hua',
       vacuous: 'Ab tak isko kisi ne nahi parkha, isliye isse kuch pata nahi chalta',
-      undecided: 'Faisla nahi hua: kuch jawabon se pata nahi chalta ki kiska badlaav dikha',
+      undecided: 'Faisla nahi hua: kuch reads se pata nahi chalta ki kiska write dikha',
       budget: 'Faisla nahi hua: khoj apni limit tak pahunch gayi',
-      unsettled:
-        'Abhi faisla nahi: yeh aakhir mein pata chalega, copies ab bhi ek jaisi ho sakti hain',
+      unsettled: 'Abhi faisla nahi hua: replicas ab bhi converge ho sakte hain',
       other: 'Faisla nahi hua: sirf jawabon se yeh pata nahi chalta',
     },
     evidence: 'Saboot dekhiye',
     models: {
       linearizable: {
-        name: 'Jaise ek hi copy ho',
-        short: 'ek copy',
-        means: 'Ek baar kisi ko bata diya, toh phir kisi ko usse purana nahi bataya jaata.',
+        name: 'jaise ek hi copy ho',
+        means:
+          'Har operation apni request aur jawab ke beech kisi ek pal mein hota hai. Ek baar kisi ko nayi value bata di, toh phir kisi ko purani nahi batayi jaati.',
       },
       sequential: {
-        name: 'Sabke liye ek hi order',
-        short: 'ek order',
-        means: 'Badlaav sabko ek hi order mein dikhte hain, chahe kisi ko der se.',
+        name: 'sabke liye ek hi order',
+        means:
+          'Sab clients ko operations ek hi order mein dikhte hain. Har client ka apna order bana rehta hai, par real time se milna zaroori nahi.',
       },
       'bounded-staleness': {
-        name: 'Kabhi bahut peeche nahi',
-        short: 'bahut peeche nahi',
+        name: 'kabhi bahut peeche nahi',
         means:
-          'Kisi jawab mein 10 se zyada badlaav nahi chhootte, aur koi badlaav 5\u00a0s se zyada nahi chhootta.',
+          'Kisi read mein 10 se zyada writes nahi chhootte, aur koi write 5\u00a0s se zyada der nahi chhootta.',
       },
       causal: {
-        name: 'Pehle wajah, phir asar, har ek ke liye',
-        short: 'pehle wajah',
-        means: 'Har insaan ko ek kahani dikhti hai, jismein wajah pehle aati hai.',
+        name: 'har client ke liye pehle wajah, phir asar',
+        means:
+          'Har client ko writes aise order mein dikhte hain jismein wajah pehle aati hai. Papers mein iska naam causal memory hai.',
       },
       'causal-convergence': {
-        name: 'Pehle wajah, phir asar, aur jeet ek ki',
-        short: 'pehle wajah, jeet ek ki',
-        means: 'Wajah pehle aati hai, aur do takrate badlaavon mein sabke liye wahi ek jeetta hai.',
+        name: 'pehle wajah, phir asar, aur jeet ek ki',
+        means:
+          'Wajah pehle aati hai, aur do concurrent writes mein sabke liye ek hi write jeetta hai.',
       },
       'weak-causal': {
-        name: 'Wajah ke bina asar nahi',
-        short: 'akela asar nahi',
-        means: 'Jisko badlaav dikha, usko woh bhi dikhta hai jisse badlaav nikla.',
+        name: 'wajah ke bina asar nahi',
+        means:
+          'Jis client ko koi write dikhta hai, usko woh writes bhi dikhte hain jinki wajah se woh hua.',
       },
       pram: {
-        name: 'Har insaan ke badlaav apne order mein',
-        short: 'har ek ka order',
-        means: 'Ek insaan ne jo kiya, sabko usi order mein dikhta hai.',
+        name: 'har client ke writes apne order mein',
+        means: 'Ek client ke writes sabko usi order mein dikhte hain jismein woh hue.',
       },
       'read-atomic': {
-        name: 'Poora badlaav, ya bilkul nahi',
-        short: 'poora ya nahi',
+        name: 'poora transaction dikhe, ya bilkul nahi',
         means:
-          'Jo saath kiya gaya, uska aadha kisi ko nahi dikhta, aur apna pichhla badlaav har ek ko dikhta hai. Doosri shart na ho, toh yeh hamesha mumkin hai (monotonic atomic view).',
+          'Kisi ko aadha transaction nahi dikhta, aur har client ko apne pichhle transactions dikhte hain. Agar doosri shart na ho (monotonic atomic view), toh yeh totally available hai.',
       },
       'read-committed': {
-        name: 'Kuch adhoora nahi',
-        short: 'adhoora nahi',
-        means: 'Jisko mana kiya ya wapas liya gaya, woh kisi ko nahi dikhta.',
+        name: 'adhoora kaam nahi dikhta',
+        means: 'Jo write mana ya rollback hua, woh kisi read mein nahi dikhta.',
       },
       'read-your-writes': {
-        name: 'Jo aapne badla, woh aapko dikhe',
-        short: 'apna dikhe',
-        means: '“Paid” ke baad aapka apna payment wahan hota hai.',
+        name: 'jo aapne badla, woh aapko dikhe',
+        means:
+          'Client ke read mein uske apne pichhle writes dikhte hain: “Paid” ke baad aapka payment wahan hota hai.',
       },
       'monotonic-reads': {
-        name: 'Jo dekh liya, woh peeche na jaye',
-        short: 'peeche nahi',
-        means: 'Phir se dekhiye: utna hi naya milega, ya usse naya.',
+        name: 'jo dekh liya, woh peeche na jaye',
+        means: 'Phir se read kijiye: value utni hi nayi milegi, ya usse nayi.',
       },
       'monotonic-writes': {
-        name: 'Aapke badlaav apne order mein pahunchein',
-        short: 'aapka order',
-        means: 'Aapka doosra badlaav kisi ko pehle wale ke bina nahi dikhta.',
+        name: 'aapke writes apne order mein pahunchein',
+        means: 'Aapka doosra write kisi ko pehle wale ke bina nahi dikhta.',
       },
       'writes-follow-reads': {
-        name: 'Badlaav ke saath woh bhi, jahan se woh shuru hua',
-        short: 'wajah ke saath',
-        means: 'Jisko aapka badlaav dikhe, usko woh bhi dikhe jo aapne usse pehle dekha tha.',
+        name: 'write ke saath uski wajah bhi dikhe',
+        means:
+          'Jisko aapka write dikhta hai, usko woh bhi dikhta hai jo aapne usse pehle padha tha.',
       },
       'strong-eventual': {
-        name: 'Wahi badlaav, wahi haal',
-        short: 'wahi badlaav, wahi haal',
-        means: 'Jin copies ko wahi badlaav mile, woh wahi dikhati hain.',
+        name: 'wahi writes, wahi state',
+        means: 'Jin replicas ko wahi writes mile, woh wahi value dikhate hain, jaise CRDT mein.',
       },
       eventual: {
-        name: 'Aakhir mein saari copies ek jaisi',
-        short: 'aakhir mein ek jaisi',
-        means: 'Badlaav ruk jayein aur messages pahunch jayein, toh har copy wahi dikhati hai.',
+        name: 'aakhir mein saare replicas ek jaise',
+        means:
+          'Agar writes ruk jayein aur messages pahunch jayein, toh har replica wahi value dikhata hai.',
       },
     },
   },
 
   rules: {
-    title: 'Business ko kya chahiye, model koi bhi ho',
+    title: 'Invariants: business ko kya chahiye, model koi bhi ho',
     held: (p) => `Ab tak nibha: ${count(p.n)} baar parkha`,
     terms: RULE_TERMS,
     names: {
       doubleBooking: {
-        name: 'Ek cheez do baar nahi di jaati',
-        means: 'Do confirm hue badlaav ek hi haal se shuru nahi hote.',
+        name: 'ek cheez do baar nahi di jaati',
+        means: 'Do confirm hue writes ek hi version se shuru nahi hote.',
       },
       overselling: {
-        name: 'Jitna tha, usse zyada nahi nikla',
+        name: 'jitna tha, usse zyada nahi nikla',
         means: 'Jo nikla, woh pehle aaya tha.',
       },
       negative: {
-        name: 'Balance zero se neeche nahi',
-        means: 'Kisi ko zero se kam nahi bataya jaata.',
+        name: 'zero se neeche kabhi nahi',
+        means: 'Kisi jawab mein balance zero se kam nahi hota.',
       },
       bank: {
-        name: 'Paisa jagah badle, badhe nahi',
+        name: 'paisa jagah badle, badhe nahi',
         means: 'Jo saare khaate padhe, usko har baar wahi total mile, aur koi karz nahi.',
       },
       set: {
-        name: 'Jo joda, woh rehta hai',
+        name: 'jo joda, woh rehta hai',
         means: 'Ek baar confirm hua ya dikha, toh baad ke har jawab mein hai.',
       },
       counter: {
-        name: 'Ginti sahi baithti hai',
+        name: 'ginti sahi baithti hai',
         means: 'Har jawab usi ka jod hai jo tab tak joda gaya tha.',
       },
       queue: {
-        name: 'Jo daala, wahi ek baar nikla',
+        name: 'jo daala, wahi ek baar nikla',
         means: 'Na kuch khoya, na double hua, na apne aap bana.',
       },
       uniqueIds: {
-        name: 'Har id ek hi baar',
+        name: 'har id ek hi baar',
         means: 'Koi do jawab ek jaise nahi.',
       },
     },
     breaches: {
       'double-booking': (p) =>
-        `Toota: “${p.of}” ke do badlaav ek hi haal se shuru hue, aur dono confirm hue`,
+        `Violation: “${p.of}” ke do writes ek hi version se shuru hue, aur dono confirm hue`,
       overselling: (p) =>
-        `Toota: “${p.of}” se ${count(p.found)} nikle, jabki wahan kabhi ${count(p.expected)} se zyada tha hi nahi`,
-      negative: (p) => `Toota: “${p.of}” mein ${count(p.found)} tha`,
+        `Violation: “${p.of}” se ${count(p.found)} nikle, jabki wahan kabhi ${count(p.expected)} se zyada tha hi nahi`,
+      negative: (p) => `Violation: “${p.of}” mein ${count(p.found)} tha`,
       total: (p) =>
-        `Toota: saare khaaton mein milakar ${count(p.found)} tha, ${count(p.expected)} nahi`,
-      missing: (p) => `Toota: khaata “${p.of}” gayab tha`,
-      lost: (p) => `Toota: “${p.of}” tha, phir kabhi nahi dikha`,
-      duplicate: (p) => `Toota: “${p.of}” do baar tha`,
+        `Violation: saare khaaton mein milakar ${count(p.found)} tha, ${count(p.expected)} nahi`,
+      missing: (p) => `Violation: khaata “${p.of}” gayab tha`,
+      lost: (p) => `Violation: “${p.of}” tha, phir kabhi nahi dikha`,
+      duplicate: (p) => `Violation: “${p.of}” do baar tha`,
       counter: (p) =>
-        `Toota: jawab ${count(p.found)} tha; sabse paas ka sahi jawab ${count(p.expected)} hota`,
-      unexpected: (p) => `Toota: “${p.of}” nikla, jabki kisi ne daala nahi tha`,
+        `Violation: jawab ${count(p.found)} tha; sabse paas ka sahi jawab ${count(p.expected)} hota`,
+      unexpected: (p) => `Violation: “${p.of}” nikla, jabki kisi ne daala nahi tha`,
       duplicated: (p) =>
-        `Toota: “${p.of}” ${count(p.found)} baar nikla, daala ${count(p.expected)} baar tha`,
-      twice: (p) => `Toota: “${p.of}” do baar diya gaya`,
+        `Violation: “${p.of}” ${count(p.found)} baar nikla, daala ${count(p.expected)} baar tha`,
+      twice: (p) => `Violation: “${p.of}” do baar diya gaya`,
     },
   },
 };

@@ -1,37 +1,49 @@
-/** What engineers call the models, in every language. */
+/** The names of the consistency models, in every language. */
 export const TERMS = {
-  linearizable: 'linearizable',
-  sequential: 'sequential',
-  'bounded-staleness': 'bounded staleness',
-  causal: 'causal memory',
-  'causal-convergence': 'causal convergence',
-  'weak-causal': 'weak causal',
+  linearizable: 'Linearizable',
+  sequential: 'Sequential consistency',
+  'bounded-staleness': 'Bounded staleness',
+  causal: 'Causal consistency',
+  'causal-convergence': 'Causal convergence',
+  'weak-causal': 'Weak causal consistency',
   pram: 'PRAM',
-  'read-atomic': 'read atomic, in session order',
-  'read-committed': 'read committed',
-  'read-your-writes': 'read your writes',
-  'monotonic-reads': 'monotonic reads',
-  'monotonic-writes': 'monotonic writes',
-  'writes-follow-reads': 'writes follow reads',
-  'strong-eventual': 'strong eventual',
-  eventual: 'eventual',
+  'read-atomic': 'Read atomic, in session order',
+  'read-committed': 'Read committed',
+  'read-your-writes': 'Read-your-writes',
+  'monotonic-reads': 'Monotonic reads',
+  'monotonic-writes': 'Monotonic writes',
+  'writes-follow-reads': 'Writes follow reads',
+  'strong-eventual': 'Strong eventual consistency',
+  eventual: 'Eventual consistency',
 } as const;
 
-/** What can be kept while the network is cut (Bailis et al., HAT, VLDB 2014). */
+/** In the drawing of which model implies which, where room is short. */
+export const SHORT_TERMS = {
+  ...TERMS,
+  sequential: 'Sequential',
+  causal: 'Causal',
+  'weak-causal': 'Weak causal',
+  'read-atomic': 'Read atomic',
+  'read-your-writes': 'Read your writes',
+  'strong-eventual': 'Strong eventual',
+  eventual: 'Eventual',
+} as const;
+
+/** How available a model can be in a network partition (Bailis et al., HAT, VLDB 2014). */
 export const UNDER_CUT_TERMS = {
-  unavailable: 'unavailable',
-  sticky: 'sticky available',
-  total: 'totally available',
+  unavailable: 'Unavailable',
+  sticky: 'Sticky available',
+  total: 'Totally available',
 } as const;
 
-/** The same of what a business asks. */
+/** The names of the business invariants. */
 export const RULE_TERMS = {
-  doubleBooking: 'double booking',
-  overselling: 'overselling',
-  negative: 'negative balance',
-  bank: 'bank total',
-  set: 'set',
-  queue: 'queue',
-  counter: 'counter',
-  uniqueIds: 'unique ids',
+  doubleBooking: 'No double booking',
+  overselling: 'No overselling',
+  negative: 'No negative balance',
+  bank: 'Bank total',
+  set: 'Set',
+  queue: 'Queue',
+  counter: 'Counter',
+  uniqueIds: 'Unique ids',
 } as const;

@@ -33,10 +33,10 @@ const written = (it: KeptEn) => ({
   numbers: 'Settings',
   numbersOf: (p: { n: number; numbers: string }) => `Settings, system ${p.n}: ${p.numbers}`,
   ownHands: 'as it went',
-  otherHands: 'other cuts and taps',
+  otherHands: 'other interventions',
   /** `systems`: their numbers. */
   busy: (p: { who: string; systems: readonly string[] }) =>
-    `One ${it === money ? 'payment' : 'thing'} at a time: ${p.who} still waits in system ${list(p.systems, 'and')}.`,
+    `One ${it === money ? 'payment' : 'request'} at a time: ${p.who} still waits in system ${list(p.systems, 'and')}.`,
   /** The rows say what the dashboard says. */
   rows,
   /** Labels of the systems that come out best. */

@@ -7,14 +7,14 @@ import type { KeptName } from '../kept/record.ts';
 import type { KeptHi } from '../kept/hi.ts';
 
 function differOf({ systems, hands, seeds }: Differing): string {
-  const what = [systems && 'system', hands && 'cut aur tap', seeds && 'seed'];
+  const what = [systems && 'system', hands && 'interventions', seeds && 'seed'];
   const those = what.filter((one) => one !== false);
   return those.length === 0 ? 'Abhi sab ek jaise hain.' : `Farq sirf yeh hai: ${those.join(', ')}.`;
 }
 
 const written = (it: KeptHi): LaneMessages => ({
   title: 'Saath-saath',
-  means: (p) => `Ek baar kaatiye ya ${it.act} kijiye: sab mein wahi hota hai. ${differOf(p)}`,
+  means: (p) => `Ek baar cable kaatiye ya ${it.act} kijiye: sab mein wahi hota hai. ${differOf(p)}`,
   close: 'Ek hi dikhaiye',
   add: 'Ek aur system',
   system: (p) => `System ${p.n}, kul ${p.of}`,
@@ -24,7 +24,7 @@ const written = (it: KeptHi): LaneMessages => ({
   numbers: 'Settings',
   numbersOf: (p) => `Settings, system ${p.n}: ${p.numbers}`,
   ownHands: 'jaisa hua',
-  otherHands: 'cut aur tap alag',
+  otherHands: 'alag interventions',
   busy: (p) =>
     `Ek baar mein ek ${it.one}: system ${list(p.systems, 'aur')} mein ${p.who} ko abhi jawab nahi mila.`,
   rows,

@@ -7,7 +7,7 @@ import type { KeptName } from '../kept/record.ts';
 import type { KeptHi } from '../kept/hi.ts';
 
 function differOf({ systems, hands, seeds }: Differing): string {
-  const what = [systems && 'सिस्टम', hands && 'कट और टैप', seeds && 'seed'];
+  const what = [systems && 'सिस्टम', hands && 'interventions', seeds && 'seed'];
   const those = what.filter((one) => one !== false);
   return those.length === 0 ? 'अभी सब एक जैसे हैं।' : `फ़र्क़ सिर्फ़ यह है: ${those.join(', ')}।`;
 }
@@ -24,7 +24,7 @@ const written = (it: KeptHi): LaneMessages => ({
   numbers: 'सेटिंग',
   numbersOf: (p) => `सेटिंग, सिस्टम ${p.n}: ${p.numbers}`,
   ownHands: 'जैसा हुआ',
-  otherHands: 'कट और टैप अलग',
+  otherHands: 'अलग interventions',
   busy: (p) =>
     `एक बार में एक ${it.one}: सिस्टम ${list(p.systems, 'और')} में ${p.who} को अभी जवाब नहीं मिला।`,
   rows,

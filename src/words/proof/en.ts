@@ -1,5 +1,5 @@
 /**
- * See why in English: the picture of a proof, the two orders that contradict each other, the cause, and
+ * See why in English: the picture of a proof, the two orders that exclude each other, the cause, and
  * the moment on the map; the type of the other languages.
  */
 import { count, duration, exactMoment, list, moment } from '../format.ts';
@@ -26,7 +26,7 @@ export interface Deed {
 function named({ who, f, brief, amount, at }: Deed, { sum, nouns }: KeptEn): string {
   if (brief) return `${who}’s`;
   const of = amount === null ? '' : ` of ${sum(amount)}`;
-  return `${who}’s ${nouns[f]}${of}${at === null ? '' : ` at ${exactMoment(at)}`}`;
+  return `${who}’s ${f === 'check' ? 'read' : nouns[f]}${of}${at === null ? '' : ` at ${exactMoment(at)}`}`;
 }
 
 /** A change, whose it was, and who was not told of it. */
@@ -50,42 +50,42 @@ function cablesCut(fibres: readonly string[]): string {
 
 const written = (it: KeptEn) => ({
   lostCause,
-  /** Of a run without a contradiction. */
+  /** Of a run without a violation. */
   good: {
-    lead: 'Every answer fits. Read in this order, each is what those before it had left.',
+    lead: 'Linearizable: one order explains every answer. In this order, each operation sees what those before it had left.',
     began: (p: { amount: number }) => it.began(p.amount),
     latest: (p: { n: number; of: number }) =>
       `These are the latest ${count(p.n)} of ${count(p.of)}.`,
-    unheard: 'The phone got no answer, but others saw it done.',
+    unheard: 'The phone got no answer, but others saw its effect.',
     clock:
-      'The order keeps to the clock: whoever had an answer stands before whoever asked after that.',
+      'The order respects real time: an operation that ended before another began stands before it.',
     failed: (p: { n: number }) =>
       `${plural(p.n, 'refusal has', 'refusals have')} no place in it: nothing was done.`,
     pending: (p: { n: number }) =>
       `${plural(p.n, `${it.one} is`, `${it.many} are`)} pending, and may yet find a place in it.`,
-    none: 'Nobody got an answer yet, so there is none to doubt.',
+    none: 'Nobody has had an answer yet, so there is nothing to check.',
   },
   /** Of data that merges: what is judged there. `n`: how often it was put to the test. */
   merged: {
-    notAsked: 'not asked',
-    lead: 'No order of answers is judged here. Each copy answers by what it has heard so far, and later they merge.',
+    notAsked: 'not checked',
+    lead: 'This data is a CRDT, data that merges, so linearizability is not checked. Each replica answers from the writes it has received, and they merge later.',
     alike: (p: { n: number }) =>
-      `Whoever has heard of the same changes shows the same: ${p.n === 0 ? 'not put to the test yet.' : `held, ${p.n === 1 ? 'the one time' : `all ${count(p.n)} times`} two copies could be compared.`}`,
+      `Strong eventual consistency (replicas with the same writes show the same): ${p.n === 0 ? 'not put to the test yet.' : `held, ${p.n === 1 ? 'the one time' : `all ${count(p.n)} times`} two replicas could be compared.`}`,
     unlike: (p: { at: number }) =>
-      `Two copies had heard of the same changes and showed different things, at ${exactMoment(p.at)}.`,
+      `Two replicas had received the same writes and showed different values, at ${exactMoment(p.at)}.`,
     kept: (p: { n: number }) =>
       p.n === 0
         ? 'Nothing is confirmed yet.'
         : `Confirmed: ${plural(p.n, it.one, it.many)}. Lost: none.`,
     lost: (p: { n: number; lost: number }) =>
-      `Confirmed: ${plural(p.n, it.one, it.many)}. No running copy has ${it.sum(p.lost)} of that.`,
+      `Confirmed: ${plural(p.n, it.one, it.many)}. No running replica has ${it.sum(p.lost)} of that.`,
     latest: 'What was done last',
-    stock: 'Promised, and there',
+    stock: 'Sold, and in stock',
     enough: (p: { paid: number; had: number }) =>
-      `${it.sum(p.paid)} promised, of ${count(p.had)} that there were.`,
+      `${it.sum(p.paid)} sold, of ${count(p.had)} in stock.`,
     worst: (p: { below: number }) =>
-      `Each copy sold by what it knew; put together, they stood at −${count(p.below)}.`,
-    unaware: 'Each copy sells by what it knows, and none knows of this yet.',
+      `Each replica sold from its own view; merged, the stock stood at −${count(p.below)}.`,
+    unaware: 'Each replica sells from its own view, and none knows of this yet.',
   },
   /** In its own words: “Hello”, milk. */
   acts: {
@@ -125,12 +125,12 @@ const written = (it: KeptEn) => ({
     add: (p: { amount: number; left: number }) =>
       `${it.does('add', p.amount)}: yes, now ${it.sum(p.left)}`,
     write: (p: { amount: number }) => `${it.does('write', p.amount)}: yes`,
-    check: (p: { sees: number }) => `${it.checks}: ${it.sum(p.sees)}`,
+    check: (p: { sees: number }) => `reads: ${it.sum(p.sees)}`,
     declined: (p: { amount: number; left: number }) =>
       `wants to ${it.to('pay', p.amount)}: only ${it.sum(p.left)} left`,
     refused: (p: { f: Change; amount: number }) => `wants to ${it.to(p.f, p.amount)}: refused`,
     noAnswer: (p: { f: Change; amount: number }) => `${it.does(p.f, p.amount)}: no answer`,
-    nothing: `${it.checks}: nothing stored`,
+    nothing: 'reads: nothing stored',
   },
   /** Behind a bar's own words. */
   parts: { misled: 'fits nowhere', origin: 'not at fault' },
@@ -140,7 +140,7 @@ const written = (it: KeptEn) => ({
   sinceEvent: (p: { event: string }) => `certain since event ${p.event}`,
   process: (p: { id: string }) => `Process ${p.id}`,
   session: (p: { id: string }) => `Session ${p.id}`,
-  cut: 'network cut',
+  cut: 'network partition',
   must: {
     after: (p: { a: Deed; b: Deed; because: readonly string[] }) =>
       `${named(p.a, it)} must come after ${named(p.b, it)}, because ${list(p.because, 'and')};`,
@@ -164,39 +164,42 @@ const written = (it: KeptEn) => ({
     label: 'Cause',
     /** The message died in a cable that was cut. */
     died: (p: Missed & { fibre: string; place: string }) =>
-      `The message about ${it.whose(p)} died in the cut ${p.fibre} cable, so the copy in ${p.place} answered ${p.reader} without it.`,
+      `The message about ${it.whose(p)} was lost in the cut ${p.fibre} cable, so the replica in ${p.place} answered ${p.reader} without it.`,
     /** None was sent, because the cut was known. */
     unsent: (p: Missed & { fibres: readonly string[]; holder: string; place: string }) =>
-      `${cablesCut(p.fibres)}: ${p.holder} could not tell ${p.place} of ${it.whose(p)}, so the copy in ${p.place} answered ${p.reader} without it.`,
+      `${cablesCut(p.fibres)}, a network partition: ${p.holder} could not replicate ${it.whose(p)} to ${p.place}, so the replica in ${p.place} answered ${p.reader} without it.`,
     /** A way between two places was closed; no cable was cut. */
     closed: (p: Missed & { from: string; to: string }) =>
-      `${p.to} could not hear ${p.from}, so the copy that answered ${p.reader} did not know of ${it.whose(p)}.`,
+      `${p.to} could not hear ${p.from}, so the replica that answered ${p.reader} did not know of ${it.whose(p)}.`,
     apart: (p: Missed) =>
-      `The network was cut between the copies that knew of ${it.whose(p)} and the copy that answered ${p.reader}.`,
+      `A network partition separated the replicas that knew of ${it.whose(p)} from the replica that answered ${p.reader}.`,
     lag: (p: Missed & { place: string }) =>
-      `No cut is to blame: the message about ${it.whose(p)} had not yet reached the copy in ${p.place}, which answered ${p.reader} without it.`,
+      `Replication lag, not a partition: the message about ${it.whose(p)} had not yet reached the replica in ${p.place}, which answered ${p.reader} without it.`,
     raced: (p: Missed) =>
-      `No cut is to blame: the copies answered ${p.reader} before they had heard of ${it.whose(p)}.`,
+      `A race, not a partition: the replicas answered ${p.reader} before they had heard of ${it.whose(p)}.`,
     /** Nothing more is known than that. */
-    late: 'No cut is to blame: a copy answered before the news had reached it.',
+    late: 'Replication lag, not a partition: a replica answered before the write had reached it.',
     held: (p: Missed & { place: string }) =>
-      `The message about ${it.whose(p)} was held back before ${p.place}, so the copy there answered ${p.reader} without it.`,
+      `The message about ${it.whose(p)} was held back before ${p.place}, so the replica there answered ${p.reader} without it.`,
     paused: (p: Missed & { place: string }) =>
-      `A copy stood still, so the one in ${p.place} answered ${p.reader} without knowing of ${it.whose(p)}.`,
+      `A replica was paused, so the one in ${p.place} answered ${p.reader} without knowing of ${it.whose(p)}.`,
     skew: (p: Missed & { place: string }) =>
-      `Two copies’ clocks disagreed: a number with a later time pushed ${it.whose(p)} aside, so ${p.place} did not tell ${p.reader} of it.`,
+      `Clock skew: under last write wins, a value with a later timestamp replaced ${it.whose(p)}, so ${p.place} did not tell ${p.reader} of it.`,
     /** Under Raft: who answers by a lease relies on the others' clocks. */
     lease: (p: Missed & { place: string }) =>
-      `The copies’ clocks ran apart by more than was allowed for: ${p.place} believed that it still led, and answered ${p.reader} without ${it.whose(p)}.`,
+      `Clock drift exceeded what the leader lease allows: ${p.place} believed that it was still leader, and answered ${p.reader} without ${it.whose(p)}.`,
     loss: (p: Missed & { place: string }) =>
-      `The message about ${it.whose(p)} was lost on the way, so the copy in ${p.place} answered ${p.reader} without it.`,
+      `The message about ${it.whose(p)} was lost on the way, so the replica in ${p.place} answered ${p.reader} without it.`,
     crash: (p: Missed & { place: string }) =>
-      `A copy crashed, so the one in ${p.place} answered ${p.reader} without knowing of ${it.whose(p)}.`,
+      `A replica crashed, so the one in ${p.place} answered ${p.reader} without knowing of ${it.whose(p)}.`,
     overload: (p: Missed & { place: string }) =>
-      `The copy in ${p.place} had too much waiting, threw away the message about ${it.whose(p)}, and answered ${p.reader} without it.`,
+      `The replica in ${p.place} had a full queue, dropped the message about ${it.whose(p)}, and answered ${p.reader} without it.`,
     'lost-hint': (p: Missed & { place: string }) =>
-      `${p.place} had been away for so long that no note about ${it.whose(p)} was kept for it, so ${p.reader} was answered without it.`,
-    bug: 'The protocol itself was broken.',
+      `${p.place} had been unreachable for so long that no hint about ${it.whose(p)} was kept for it, so ${p.reader} was answered without it.`,
+    /** Follows the cause, where the answer that missed a write was itself a confirmed write. */
+    splitBrain:
+      'This is split brain: each side of the partition accepted a write without knowing of the other’s.',
+    bug: 'The protocol itself had a bug.',
   },
   fineIf: (p: { b: string; told: number }) =>
     `It would have been fine, had ${p.b} been told ${it.sum(p.told)}.`,
@@ -205,41 +208,41 @@ const written = (it: KeptEn) => ({
   /** At the moment itself. */
   moment: {
     died: (p: Missed & { place: string }) =>
-      `Here the message about ${it.whose(p)} ended. ${p.place} never got it.`,
+      `Here the message about ${it.whose(p)} was lost. ${p.place} never got it.`,
     flying: (p: Missed & { place: string }) =>
       `The message about ${it.whose(p)} was still on its way to ${p.place}.`,
     unsent: (p: Missed & { place: string }) => `${p.place} had not heard of ${it.whose(p)}.`,
     /** The board does not count that answer yet. */
-    next: (p: { reader: string }) => `The answer ${p.reader} gets next will not fit.`,
+    next: (p: { reader: string }) => `The answer ${p.reader} gets next will be a violation.`,
   },
   backTo: (p: { at: number }) => `Back to ${exactMoment(p.at)}`,
   /** On the map, beside the message. */
-  message: { died: 'died here', flying: 'on its way', unsent: 'not told' },
+  message: { died: 'lost here', flying: 'on its way', unsent: 'not told' },
   at: (p: { at: number }) => `Certain since ${moment(p.at)}.`,
   basis: {
-    values: 'Judged from the answers people got, nothing else.',
-    versions: 'Judged from the answers people got, with each version’s identity.',
-    state: 'Judged with a look at the copies themselves.',
+    values: 'Checked from the clients’ answers alone.',
+    versions: 'Checked from the clients’ answers, with each version’s identity.',
+    state: 'Checked with the replicas’ own state as well.',
   },
   list: (p: { n: number; of: number }) =>
     p.n === p.of
-      ? `The ${plural(p.of, 'contradiction', 'contradictions')} of this run`
-      : `The first ${count(p.n)} of ${plural(p.of, 'contradiction', 'contradictions')}`,
-  lost: 'Confirmed, then lost',
+      ? `The ${plural(p.of, 'violation', 'violations')} of this run`
+      : `The first ${count(p.n)} of ${plural(p.of, 'violation', 'violations')}`,
+  lost: 'Lost writes: confirmed, then lost',
   lostFirst: (p: { n: number; of: number }) =>
-    `Confirmed, then lost: the first ${count(p.n)} of ${count(p.of)}`,
+    `Lost writes: the first ${count(p.n)} of ${count(p.of)}`,
   /** Why an operation failed, or nobody knows what became of it. */
   why: {
     'no-leader': (p: { place: string; have: number; of: number }) =>
-      `${p.place} reaches ${p.have} of ${p.of} copies. It refuses rather than guess.`,
+      `${p.place} reaches ${p.have} of ${p.of} replicas, which is no majority. It refuses rather than guess.`,
     noLeaderYet: (p: { place: string; have: number; of: number }) =>
-      `${p.place} reaches ${p.have} of ${p.of} copies, enough to decide, but they had no leader yet.`,
+      `${p.place} reaches ${p.have} of ${p.of} replicas, a majority, but they had not elected a leader yet.`,
     'stepped-down': (p: { place: string }) =>
-      `It had gone out to other copies before ${p.place} noticed that the leader was lost, so ${p.place} cannot say how it ended.`,
+      `It had gone out to other replicas before ${p.place} noticed that the leader was lost, so ${p.place} cannot say how it ended.`,
     'no-quorum': (p: { place: string; have: number; need: number }) =>
-      `${p.place} knows ${p.have} live copies; the rule asks for ${p.need}. It refused before sending.`,
+      `${p.place} sees ${plural(p.have, 'live replica', 'live replicas')}; the quorum needs ${p.need}. It refused before sending.`,
     'too-old': (p: { place: string }) =>
-      `What ${p.place} knows is too old to go by. It asks you to wait.`,
+      `${p.place}’s data is too stale to go by. It asks you to wait.`,
     'partition-limit': (p: { place: string }) =>
       `${p.place} is at its partition limit: it may approve no more until others confirm.`,
     'share-limit': (p: { place: string }) =>
@@ -250,15 +253,17 @@ const written = (it: KeptEn) => ({
       `No answer in ${duration(p.after)}. It may or may not have happened.`,
     noAnswer: (p: { after: number }) => `No answer in ${duration(p.after)}.`,
     gaveUp: (p: { after: number }) =>
-      `Too few copies answered in ${duration(p.after)}, so nothing was written.`,
-    overload: (p: { place: string }) => `${p.place} had too much waiting, and turned this away.`,
-    mismatch: 'The number had changed in between.',
+      `No quorum answered in ${duration(p.after)}, so nothing was written.`,
+    overload: (p: { place: string }) =>
+      `${p.place} was overloaded: its queue was full, so it refused this.`,
+    mismatch: 'The value had changed in between.',
     insufficient: (p: { left: number }) =>
       `Only ${it.sum(p.left)} ${it === money || p.left === 1 ? 'was' : 'were'} left.`,
-    unsupported: 'This system does not know that question.',
-    switched: 'The rule was changed before an answer came.',
+    unsupported: 'This system does not support that operation.',
+    switched: 'The mode was changed before an answer came.',
     returned: 'The other side did not answer in time. Nobody paid; what was taken comes back.',
-    'breaker-open': 'Not begun: another service that it needs has not answered lately.',
+    'breaker-open':
+      'Not begun: the circuit breaker is open, as a service that it needs has not answered lately.',
     'replica-down': (p: { place: string }) => `${p.place} is down and took no call.`,
   },
 });

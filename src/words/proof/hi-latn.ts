@@ -10,7 +10,7 @@ import type { KeptHi } from '../kept/hi.ts';
 /** "Asha ka payment", and "Asha ke payment" before ke, ko, ne. */
 function named({ who, f, amount, at }: Deed, of: 'ka' | 'ke', it: KeptHi): string {
   const rupee = amount === null ? '' : `${it.before(amount)} ${of} `;
-  return `${who} ${of} ${rupee}${it.nouns[f]}${at === null ? '' : ` (${exactMoment(at)} par)`}`;
+  return `${who} ${of} ${rupee}${f === 'check' ? 'read' : it.nouns[f]}${at === null ? '' : ` (${exactMoment(at)} par)`}`;
 }
 function cablesCut(fibres: readonly string[]): string {
   if (fibres.length > 3) return `${count(fibres.length)} cables kati thi`;
@@ -23,35 +23,37 @@ const written = (it: KeptHi): ProofMessages => {
   return {
     lostCause,
     good: {
-      lead: 'Har jawab sahi baithta hai. Is order mein padhiye: har jawab wahi hai jo pehle walon ke baad bacha tha.',
+      lead: 'Linearizable: ek hi order mein har jawab sahi baithta hai. Is order mein har operation ko wahi dikhta hai jo pehle walon ke baad bacha tha.',
       began: (p) => it.began(p.amount),
       latest: (p) => `${count(p.of)} mein se aakhiri ${count(p.n)}.`,
-      unheard: 'Phone ko jawab nahi mila, par doosron ko yeh hua dikha.',
+      unheard: 'Phone ko jawab nahi mila, par doosron ko iska asar dikha.',
       clock:
-        'Order ghadi se chalta hai: jisko jawab mil chuka tha, woh uske baad pooche gaye sawaal se pehle hai.',
-      failed: (p) => `Order se bahar, kyunki kuch hua hi nahi: ${count(p.n)} failed.`,
+        'Yeh order real time ke hisaab se hai: jo operation doosre ke shuru hone se pehle poora hua, woh usse pehle aata hai.',
+      failed: (p) =>
+        `Jo requests fail hui, woh is order mein nahi hain, kyunki unse kuch nahi badla: ${count(p.n)}.`,
       pending: (p) => `Is order mein abhi aa sakte hain: ${count(p.n)} pending.`,
       none: 'Abhi kisi ko jawab nahi mila, toh jaanchne ko kuch nahi.',
     },
     merged: {
-      notAsked: 'sawaal hi nahi',
-      lead: 'Yahan jawabon ka order nahi jaancha jaata. Har copy utna batati hai jitni khabar usko mili; baad mein sab jud jaata hai.',
+      notAsked: 'jaancha nahi jaata',
+      lead: 'Yeh data CRDT hai, yaani merge hone wala data, isliye linearizability nahi jaanchi jaati. Har replica un writes se jawab deta hai jo usko mile hain; baad mein sab merge ho jaate hain.',
       alike: (p) =>
-        `Jin copies ko ek jaisi khabar mili, woh ek jaisa dikhati hain: ${p.n === 0 ? 'abhi jaancha nahi gaya.' : `ab tak sahi, jaancha ${count(p.n)} baar.`}`,
+        `Strong eventual consistency (jin replicas ko wahi writes mile, woh wahi dikhate hain): ${p.n === 0 ? 'abhi jaanchi nahi gayi.' : `${count(p.n)} baar jaanchi, ab tak sahi.`}`,
       unlike: (p) =>
-        `Do copies ko ek jaisi khabar thi, phir bhi alag-alag dikha, ${exactMoment(p.at)} par.`,
+        `Do replicas ko wahi writes mile, phir bhi ${exactMoment(p.at)} par unki values alag thi.`,
       kept: (p) =>
         p.n === 0
           ? 'Abhi kuch confirm nahi hua.'
           : `Confirm hue: ${plural(p.n, it.one, it.many)}. Khoya: kuch nahi.`,
       lost: (p) =>
-        `Confirm hue: ${plural(p.n, it.one, it.many)}. Kisi chalu copy mein nahi: ${it.sum(p.lost)}.`,
+        `Confirm hue: ${plural(p.n, it.one, it.many)}. Jo kisi chalu replica ke paas nahi: ${it.sum(p.lost)}.`,
       latest: 'Abhi-abhi kya hua',
-      stock: 'Kitna vaada, kitna maal',
+      stock: 'Kitna bika, kitna stock tha',
       enough: (p) => `Kul ${it.sum(p.had)}, biki ${count(p.paid)}.`,
       worst: (p) =>
-        `Har copy ne apni jaankari se becha; jodne par hisaab −${count(p.below)} tak gaya.`,
-      unaware: 'Har copy apni jaankari se bechti hai. Yeh abhi kisi copy ko pata nahi.',
+        `Har replica ne apni jaankari se becha; merge hone par stock −${count(p.below)} tak gaya.`,
+      unaware:
+        'Har replica apni jaankari se bechta hai. Yeh baat abhi kisi replica ko pata nahi hai.',
     },
     acts: {
       add: {
@@ -99,7 +101,7 @@ const written = (it: KeptHi): ProofMessages => {
     sinceEvent: (p) => `event ${p.event} se pakka`,
     process: (p) => `Process ${p.id}`,
     session: (p) => `Session ${p.id}`,
-    cut: 'network kata',
+    cut: 'network partition',
     must: {
       after: (p) => `${ke(p.a)} ko ${ke(p.b)} ke baad aana hoga, kyunki ${list(p.because, 'aur')};`,
       before: (p) => `par usse pehle bhi, kyunki ${list(p.because, 'aur')}.`,
@@ -122,88 +124,90 @@ const written = (it: KeptHi): ProofMessages => {
     cause: {
       label: 'Wajah',
       died: (p) =>
-        `${it.whose(p)} ka message kati hui ${p.fibre} cable mein khatam hua, isliye ${p.place} ki copy ne ${p.reader} ko uske bina jawab diya.`,
+        `${it.whose(p)} ka message kati hui ${p.fibre} cable mein kho gaya, isliye ${p.place} ke replica ne ${p.reader} ko uske bina jawab diya.`,
       unsent: (p) =>
-        `${cablesCut(p.fibres)}: ${p.holder} se ${p.place} ko ${it.whose(p)} ki khabar nahi mili, isliye ${p.place} ki copy ne ${p.reader} ko uske bina jawab diya.`,
+        `${cablesCut(p.fibres)}, yaani network partition tha: ${p.holder} se ${p.place} ko ${it.whose(p)} ki khabar nahi mili, isliye ${p.place} ke replica ne ${p.reader} ko uske bina jawab diya.`,
       closed: (p) =>
-        `${p.to} ko ${p.from} sunai nahi deta tha, isliye ${p.reader} ko jawab dene wali copy ko ${it.whose(p)} ka pata nahi tha.`,
+        `${p.from} ke messages ${p.to} tak nahi pahunche, isliye ${p.reader} ko jawab dene wale replica ko ${it.whose(p)} ka pata nahi tha.`,
       apart: (p) =>
-        `Jin copies ko ${it.whose(p)} ka pata tha aur jis copy ne ${p.reader} ko jawab diya, unke beech network kata tha.`,
+        `Jin replicas ko ${it.whose(p)} ka pata tha aur jis replica ne ${p.reader} ko jawab diya, unke beech network partition tha.`,
       lag: (p) =>
-        `Iski wajah cut nahi: ${it.whose(p)} ka message tab tak ${p.place} ki copy tak nahi pahuncha tha, isliye ${p.reader} ko jawab uske bina mila.`,
+        `Wajah partition nahi, replication lag hai: ${it.whose(p)} ka message tab tak ${p.place} ke replica tak nahi pahuncha tha, isliye ${p.reader} ko jawab uske bina mila.`,
       raced: (p) =>
-        `Iski wajah cut nahi: copies ne ${p.reader} ko jawab de diya, ${it.whose(p)} ki khabar unko baad mein mili.`,
-      late: 'Iski wajah cut nahi: ek copy ne khabar milne se pehle jawab de diya.',
+        `Wajah partition nahi, race condition hai: replicas ne ${p.reader} ko jawab pehle de diya, ${it.whose(p)} ki khabar unko baad mein mili.`,
+      late: 'Wajah partition nahi, replication lag hai: ek replica ne write milne se pehle jawab de diya.',
       held: (p) =>
-        `${it.whose(p)} ka message ${p.place} ke bahar roka gaya tha, isliye wahan ki copy ne ${p.reader} ko uske bina jawab diya.`,
+        `${it.whose(p)} ka message ${p.place} ke bahar roka gaya tha, isliye wahan ke replica ne ${p.reader} ko uske bina jawab diya.`,
       paused: (p) =>
-        `Ek copy ruki hui thi, isliye ${p.place} ki copy ne ${p.reader} ko ${it.whose(p)} jaane bina jawab diya.`,
+        `Ek replica ruka hua tha, isliye ${p.place} ke replica ne ${p.reader} ko ${it.whose(p)} ki khabar ke bina jawab diya.`,
       skew: (p) =>
-        `Do copies ki ghadiyan alag thi: jiski ghadi aage thi, uske badlaav ne ${it.whose(p)} ko hata diya, isliye ${p.place} ne ${p.reader} ko woh bataya hi nahi.`,
+        `Clock skew: last write wins mein aage ke timestamp wali value ne ${it.whose(p)} ko hata diya, isliye ${p.place} ne ${p.reader} ko woh bataya hi nahi.`,
       lease: (p) =>
-        `Copies ki ghadiyan tay limit se zyada alag chali: ${p.place} khud ko ab bhi leader maanta raha, isliye ${p.reader} ko ${it.whose(p)} ke bina jawab mila.`,
+        `Clock drift leader lease ki limit se zyada tha: ${p.place} khud ko ab bhi leader maanta raha, isliye ${p.reader} ko ${it.whose(p)} ke bina jawab mila.`,
       loss: (p) =>
-        `${it.whose(p)} ka message raaste mein kho gaya, isliye ${p.place} ki copy ne ${p.reader} ko uske bina jawab diya.`,
+        `${it.whose(p)} ka message raaste mein kho gaya, isliye ${p.place} ke replica ne ${p.reader} ko uske bina jawab diya.`,
       crash: (p) =>
-        `Ek copy crash ho gayi, isliye ${p.place} ki copy ne ${p.reader} ko ${it.whose(p)} jaane bina jawab diya.`,
+        `Ek replica crash ho gaya, isliye ${p.place} ke replica ne ${p.reader} ko ${it.whose(p)} ki khabar ke bina jawab diya.`,
       overload: (p) =>
-        `${p.place} ki copy par line bahut lambi thi: usne ${it.whose(p)} ka message chhod diya aur ${p.reader} ko uske bina jawab diya.`,
+        `${p.place} ke replica ki queue bhari thi: usne ${it.whose(p)} ka message drop kar diya aur ${p.reader} ko uske bina jawab diya.`,
       'lost-hint': (p) =>
-        `${p.place} itni der offline tha ki uske liye ${it.whose(p)} ki parchi nahi rakhi gayi, isliye ${p.reader} ko jawab iske bina mila.`,
-      bug: 'Protocol hi toota hua tha.',
+        `${p.place} itni der offline tha ki uske liye ${it.whose(p)} ka hint nahi rakha gaya, isliye ${p.reader} ko jawab uske bina mila.`,
+      splitBrain:
+        'Yeh split brain hai: partition ke dono taraf write accept hua, aur ek ko doosre ka pata nahi tha.',
+      bug: 'Protocol mein hi bug tha.',
     },
     fineIf: (p) => `Sab theek hota, agar ${p.b} ko ${it.sum(p.told)} bataya jaata.`,
     fineIfNo: (p) => `Sab theek hota, agar ${p.b} ko mana kar diya jaata.`,
     show: 'Woh pal dikhaiye',
     moment: {
-      died: (p) => `${it.whose(p)} ka message yahin khatm hua. ${p.place} tak pahuncha hi nahi.`,
+      died: (p) => `${it.whose(p)} ka message yahin kho gaya. Woh ${p.place} tak pahuncha hi nahi.`,
       flying: (p) => `${it.whose(p)} ka message abhi ${p.place} ke raaste mein tha.`,
       unsent: (p) => `${p.place} ko ${it.whose(p)} ka pata nahi tha.`,
-      next: (p) => `${p.reader} ko ab jo jawab milega, woh kahin nahi baithega.`,
+      next: (p) => `${p.reader} ko ab jo jawab milega, usse violation hoga.`,
     },
     backTo: (p) => `${exactMoment(p.at)} par wapas`,
-    message: { died: 'yahan khatam', flying: 'raaste mein', unsent: 'pata nahi chala' },
+    message: { died: 'yahan khoya', flying: 'raaste mein', unsent: 'pata nahi chala' },
     at: (p) => `${moment(p.at)} par pakka hua.`,
     basis: {
-      values: 'Sirf logon ko mile jawabon se jaancha, aur kuch nahi.',
-      versions: 'Logon ko mile jawabon se jaancha, har version ki pehchaan ke saath.',
-      state: 'Copies ke andar bhi dekh kar jaancha.',
+      values: 'Sirf clients ko mile jawabon se jaancha gaya.',
+      versions: 'Clients ko mile jawabon se jaancha gaya, har version ki pehchaan ke saath.',
+      state: 'Replicas ka apna state bhi dekhkar jaancha gaya.',
     },
     list: (p) =>
       p.n === p.of
-        ? `Is run mein conflicts: ${count(p.of)}`
-        : `${count(p.of)} conflicts mein se pehle ${count(p.n)}`,
-    lost: 'Confirm hua, phir kho gaya',
-    lostFirst: (p) => `Confirm hua, phir kho gaya: ${count(p.of)} mein se pehle ${count(p.n)}`,
+        ? `Is run ke violations: ${count(p.of)}`
+        : `${count(p.of)} violations mein se pehle ${count(p.n)}`,
+    lost: 'Lost writes: confirm hue, phir kho gaye',
+    lostFirst: (p) => `Lost writes: ${count(p.of)} mein se pehle ${count(p.n)}`,
     why: {
       'no-leader': (p) =>
-        `${p.place} ${p.of} mein se ${plural(p.have, 'copy', 'copies')} tak pahunchta hai. Andaaza lagane ke bajaye mana kar diya.`,
+        `${p.place} ${p.of} mein se ${plural(p.have, 'replica')} tak pahunchta hai, yaani majority nahi hai. Andaaza lagane ke bajaye usne mana kar diya.`,
       noLeaderYet: (p) =>
-        `${p.place} ${p.of} mein se ${p.have} copies tak pahunchta hai, tay karne ke liye kaafi, par tab tak koi leader nahi tha.`,
+        `${p.place} ${p.of} mein se ${p.have} replicas tak pahunchta hai, yaani majority hai, par tab tak leader nahi chuna gaya tha.`,
       'stepped-down': (p) =>
-        `Yeh doosri copies ki taraf nikal chuka tha, uske baad ${p.place} ko pata chala ki leader se contact nahi raha. Isliye ${p.place} ko nahi pata ki aage kya hua.`,
+        `Request doosre replicas ki taraf nikal chuki thi, uske baad ${p.place} ko pata chala ki leader se contact nahi raha. Isliye ${p.place} ko nahi pata ki aage kya hua.`,
       'no-quorum': (p) =>
-        `${p.place} ke hisaab se chalu copies: ${p.have}; rule ko chahiye: ${p.need}. Bhejne se pehle hi mana kiya.`,
-      'too-old': (p) => `${p.place} ko jo pata hai, woh ab bahut purana hai. Thoda rukiye.`,
+        `${p.place} ke hisaab se chalu replicas: ${p.have}; quorum ke liye chahiye: ${p.need}. Usne bhejne se pehle hi mana kar diya.`,
+      'too-old': (p) => `${p.place} ka data bahut stale, yaani purana, ho chuka hai. Thoda rukiye.`,
       'partition-limit': (p) =>
         `${p.place} apni partition limit par hai: baaki ke confirm karne tak aur approve nahi kar sakta.`,
       'share-limit': (p) =>
-        `Yeh ${p.place} ke apne hisse se zyada hai. Doosri replicas ke paas abhi bacha ho sakta hai.`,
+        `Yeh ${p.place} ke apne hisse se zyada hai. Doosre replicas ke paas abhi bacha ho sakta hai.`,
       'size-limit': (p) =>
         `Yeh key bhar gayi hai: simulator ismein ${count(p.n)} entries tak hi rakhta hai.`,
       'timed-out': (p) => `${duration(p.after)} mein jawab nahi aaya. Hua ya nahi, pata nahi.`,
       noAnswer: (p) => `${duration(p.after)} mein jawab nahi aaya.`,
       gaveUp: (p) =>
-        `${duration(p.after)} mein jitni copies chahiye, utni se jawab nahi aaya, isliye kuch likha nahi gaya.`,
-      overload: (p) => `${p.place} par line bahut lambi thi, isliye lauta diya.`,
-      mismatch: 'Beech mein number badal gaya tha.',
+        `${duration(p.after)} mein quorum se jawab nahi aaya, isliye kuch likha nahi gaya.`,
+      overload: (p) => `${p.place} par overload tha: queue bhari thi, isliye usne mana kar diya.`,
+      mismatch: 'Beech mein value badal gayi thi.',
       insufficient: (p) => `Sirf ${it === money ? it.left(p.left) : it.sum(p.left)}.`,
-      unsupported: 'Yeh system is sawaal ko nahi jaanta.',
-      switched: 'Jawab aane se pehle rule badal diya gaya.',
+      unsupported: 'Is system mein yeh operation nahi hota.',
+      switched: 'Jawab aane se pehle mode badal diya gaya.',
       returned:
         'Doosri taraf se time par jawab nahi aaya. Payment nahi hua; jo kata tha, woh laut aata hai.',
       'breaker-open':
-        'Shuru hi nahi hua: jis doosri service ki zaroorat hai, woh abhi jawab nahi de rahi.',
+        'Request shuru hi nahi hui: circuit breaker open hai, kyunki ek zaroori service jawab nahi de rahi.',
       'replica-down': (p) => `${p.place} band hai, usne call nahi li.`,
     },
   };

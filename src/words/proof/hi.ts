@@ -9,7 +9,7 @@ import type { KeptHi } from '../kept/hi.ts';
 /** "आशा का पेमेंट", and "आशा के पेमेंट" before के, को, ने. */
 function named({ who, f, amount, at }: Deed, of: 'का' | 'के', it: KeptHi): string {
   const rupee = amount === null ? '' : `${it.before(amount)} ${of} `;
-  return `${who} ${of} ${rupee}${it.nouns[f]}${at === null ? '' : ` (${exactMoment(at)} पर)`}`;
+  return `${who} ${of} ${rupee}${f === 'check' ? 'read' : it.nouns[f]}${at === null ? '' : ` (${exactMoment(at)} पर)`}`;
 }
 function cablesCut(fibres: readonly string[]): string {
   if (fibres.length > 3) return `${count(fibres.length)} केबल कटी थीं`;
@@ -22,29 +22,31 @@ const written = (it: KeptHi): ProofMessages => {
   return {
     lostCause,
     good: {
-      lead: 'हर जवाब सही बैठता है। इस क्रम में पढ़िए: हर जवाब वही है जो पहले वालों के बाद बचा था।',
+      lead: 'Linearizable: एक ही क्रम में हर जवाब सही बैठता है। इस क्रम में हर ऑपरेशन को वही दिखता है जो पहले वालों के बाद बचा था।',
       began: (p) => it.began(p.amount),
       latest: (p) => `${count(p.of)} में से आख़िरी ${count(p.n)}।`,
-      unheard: 'फ़ोन को जवाब नहीं मिला, पर दूसरों को यह हुआ दिखा।',
-      clock: 'क्रम घड़ी से चलता है: जिसको जवाब मिल चुका था, वह उसके बाद पूछे गए सवाल से पहले है।',
-      failed: (p) => `क्रम से बाहर, क्योंकि कुछ हुआ ही नहीं: ${count(p.n)} फ़ेल।`,
+      unheard: 'फ़ोन को जवाब नहीं मिला, पर दूसरों को इसका असर दिखा।',
+      clock: 'यह क्रम असली समय के हिसाब से है: जो ऑपरेशन दूसरे के शुरू होने से पहले पूरा हुआ, वह उससे पहले आता है।',
+      failed: (p) => `जो रिक्वेस्ट फ़ेल हुईं, वे इस क्रम में नहीं हैं, क्योंकि उनसे कुछ नहीं बदला: ${count(p.n)}।`,
       pending: (p) => `इस क्रम में अभी आ सकते हैं: ${count(p.n)} पेंडिंग।`,
       none: 'अभी किसी को जवाब नहीं मिला, तो जाँचने को कुछ नहीं।',
     },
     merged: {
-      notAsked: 'सवाल ही नहीं',
-      lead: 'यहाँ जवाबों का क्रम नहीं जाँचा जाता। हर कॉपी उतना बताती है जितनी ख़बर उसे मिली; बाद में सब जुड़ जाता है।',
+      notAsked: 'जाँचा नहीं जाता',
+      lead: 'यह डेटा CRDT है, यानी मर्ज होने वाला डेटा, इसलिए linearizability नहीं जाँची जाती। हर replica उन write से जवाब देता है जो उसे मिले हैं; बाद में सब मर्ज हो जाते हैं।',
       alike: (p) =>
-        `जिन कॉपियों को एक जैसी ख़बर मिली, वे एक जैसा दिखाती हैं: ${p.n === 0 ? 'अभी जाँचा नहीं गया।' : `अब तक सही, जाँचा ${count(p.n)} बार।`}`,
-      unlike: (p) => `दो कॉपियों को एक जैसी ख़बर थी, फिर भी अलग-अलग दिखा, ${exactMoment(p.at)} पर।`,
+        `Strong eventual consistency (जिन replica को वही write मिले, वे वही दिखाते हैं): ${p.n === 0 ? 'अभी जाँची नहीं गई।' : `${count(p.n)} बार जाँची, अब तक सही।`}`,
+      unlike: (p) =>
+        `दो replica को वही write मिले थे, फिर भी ${exactMoment(p.at)} पर उनकी वैल्यू अलग थीं।`,
       kept: (p) =>
         p.n === 0 ? 'अभी कुछ कन्फ़र्म नहीं हुआ।' : `कन्फ़र्म हुए: ${count(p.n)} ${it.many}। खोया: कुछ नहीं।`,
-      lost: (p) => `कन्फ़र्म हुए: ${count(p.n)} ${it.many}। किसी चालू कॉपी में नहीं: ${it.sum(p.lost)}।`,
+      lost: (p) =>
+        `कन्फ़र्म हुए: ${count(p.n)} ${it.many}। जो किसी चालू replica के पास नहीं: ${it.sum(p.lost)}।`,
       latest: 'अभी-अभी क्या हुआ',
-      stock: 'कितना वादा, कितना माल',
+      stock: 'कितना बिका, कितना स्टॉक था',
       enough: (p) => `कुल ${it.sum(p.had)}, बिकीं ${count(p.paid)}।`,
-      worst: (p) => `हर कॉपी ने अपनी जानकारी से बेचा; जोड़ने पर हिसाब −${count(p.below)} तक गया।`,
-      unaware: 'हर कॉपी अपनी जानकारी से बेचती है। यह अभी किसी कॉपी को पता नहीं।',
+      worst: (p) => `हर replica ने अपनी जानकारी से बेचा; मर्ज होने पर स्टॉक −${count(p.below)} तक गया।`,
+      unaware: 'हर replica अपनी जानकारी से बेचता है। यह बात अभी किसी replica को पता नहीं है।',
     },
     acts: {
       add: {
@@ -89,7 +91,7 @@ const written = (it: KeptHi): ProofMessages => {
     sinceEvent: (p) => `इवेंट ${p.event} से पक्का`,
     process: (p) => `प्रोसेस ${p.id}`,
     session: (p) => `सेशन ${p.id}`,
-    cut: 'नेटवर्क कटा',
+    cut: 'network partition',
     must: {
       after: (p) => `${ke(p.a)} को ${ke(p.b)} के बाद आना होगा, क्योंकि ${list(p.because, 'और')};`,
       before: (p) => `पर उससे पहले भी, क्योंकि ${list(p.because, 'और')}।`,
@@ -112,83 +114,87 @@ const written = (it: KeptHi): ProofMessages => {
     cause: {
       label: 'वजह',
       died: (p) =>
-        `${it.whose(p)} का मैसेज कटी हुई ${p.fibre} केबल में ख़त्म हुआ, इसलिए ${p.place} की कॉपी ने ${p.reader} को उसके बिना जवाब दिया।`,
+        `${it.whose(p)} का मैसेज कटी हुई ${p.fibre} केबल में खो गया, इसलिए ${p.place} के replica ने ${p.reader} को उसके बिना जवाब दिया।`,
       unsent: (p) =>
-        `${cablesCut(p.fibres)}: ${p.holder} से ${p.place} को ${it.whose(p)} की ख़बर नहीं मिली, इसलिए ${p.place} की कॉपी ने ${p.reader} को उसके बिना जवाब दिया।`,
+        `${cablesCut(p.fibres)}, यानी network partition था: ${p.holder} से ${p.place} को ${it.whose(p)} की ख़बर नहीं मिली, इसलिए ${p.place} के replica ने ${p.reader} को उसके बिना जवाब दिया।`,
       closed: (p) =>
-        `${p.to} को ${p.from} सुनाई नहीं देता था, इसलिए ${p.reader} को जवाब देने वाली कॉपी को ${it.whose(p)} का पता नहीं था।`,
+        `${p.from} के मैसेज ${p.to} तक नहीं पहुँचे, इसलिए ${p.reader} को जवाब देने वाले replica को ${it.whose(p)} का पता नहीं था।`,
       apart: (p) =>
-        `जिन कॉपियों को ${it.whose(p)} का पता था और जिस कॉपी ने ${p.reader} को जवाब दिया, उनके बीच नेटवर्क कटा था।`,
+        `जिन replica को ${it.whose(p)} का पता था और जिस replica ने ${p.reader} को जवाब दिया, उनके बीच network partition था।`,
       lag: (p) =>
-        `इसकी वजह कट नहीं: ${it.whose(p)} का मैसेज तब तक ${p.place} की कॉपी तक नहीं पहुँचा था, इसलिए ${p.reader} को जवाब उसके बिना मिला।`,
+        `वजह partition नहीं, replication lag है: ${it.whose(p)} का मैसेज तब तक ${p.place} के replica तक नहीं पहुँचा था, इसलिए ${p.reader} को जवाब उसके बिना मिला।`,
       raced: (p) =>
-        `इसकी वजह कट नहीं: कॉपियों ने ${p.reader} को जवाब दे दिया, ${it.whose(p)} की ख़बर उन्हें बाद में मिली।`,
-      late: 'इसकी वजह कट नहीं: एक कॉपी ने ख़बर मिलने से पहले जवाब दे दिया।',
+        `वजह partition नहीं, race condition है: replica ने ${p.reader} को जवाब पहले दे दिया, ${it.whose(p)} की ख़बर उन्हें बाद में मिली।`,
+      late: 'वजह partition नहीं, replication lag है: एक replica ने write मिलने से पहले जवाब दे दिया।',
       held: (p) =>
-        `${it.whose(p)} का मैसेज ${p.place} के बाहर रोका गया था, इसलिए वहाँ की कॉपी ने ${p.reader} को उसके बिना जवाब दिया।`,
+        `${it.whose(p)} का मैसेज ${p.place} के बाहर रोका गया था, इसलिए वहाँ के replica ने ${p.reader} को उसके बिना जवाब दिया।`,
       paused: (p) =>
-        `एक कॉपी रुकी हुई थी, इसलिए ${p.place} की कॉपी ने ${p.reader} को ${it.whose(p)} जाने बिना जवाब दिया।`,
+        `एक replica रुका हुआ था, इसलिए ${p.place} के replica ने ${p.reader} को ${it.whose(p)} की ख़बर के बिना जवाब दिया।`,
       skew: (p) =>
-        `दो कॉपियों की घड़ियाँ अलग थीं: जिसकी घड़ी आगे थी, उसके बदलाव ने ${it.whose(p)} को हटा दिया, इसलिए ${p.place} ने ${p.reader} को वह बताया ही नहीं।`,
+        `Clock skew: last write wins में आगे के timestamp वाली वैल्यू ने ${it.whose(p)} को हटा दिया, इसलिए ${p.place} ने ${p.reader} को वह बताया ही नहीं।`,
       lease: (p) =>
-        `कॉपियों की घड़ियाँ तय हद से ज़्यादा अलग चलीं: ${p.place} ख़ुद को अब भी लीडर मानता रहा, इसलिए ${p.reader} को ${it.whose(p)} के बिना जवाब मिला।`,
+        `Clock drift, leader lease की सीमा से ज़्यादा था: ${p.place} ख़ुद को अब भी leader मानता रहा, इसलिए ${p.reader} को ${it.whose(p)} के बिना जवाब मिला।`,
       loss: (p) =>
-        `${it.whose(p)} का मैसेज रास्ते में खो गया, इसलिए ${p.place} की कॉपी ने ${p.reader} को उसके बिना जवाब दिया।`,
+        `${it.whose(p)} का मैसेज रास्ते में खो गया, इसलिए ${p.place} के replica ने ${p.reader} को उसके बिना जवाब दिया।`,
       crash: (p) =>
-        `एक कॉपी क्रैश हो गई, इसलिए ${p.place} की कॉपी ने ${p.reader} को ${it.whose(p)} जाने बिना जवाब दिया।`,
+        `एक replica क्रैश हो गया, इसलिए ${p.place} के replica ने ${p.reader} को ${it.whose(p)} की ख़बर के बिना जवाब दिया।`,
       overload: (p) =>
-        `${p.place} की कॉपी पर लाइन बहुत लंबी थी: उसने ${it.whose(p)} का मैसेज छोड़ दिया और ${p.reader} को उसके बिना जवाब दिया।`,
+        `${p.place} के replica की queue भरी थी: उसने ${it.whose(p)} का मैसेज छोड़ दिया और ${p.reader} को उसके बिना जवाब दिया।`,
       'lost-hint': (p) =>
-        `${p.place} इतनी देर ऑफ़लाइन था कि उसके लिए ${it.whose(p)} की पर्ची नहीं रखी गई, इसलिए ${p.reader} को जवाब इसके बिना मिला।`,
-      bug: 'प्रोटोकॉल ही टूटा हुआ था।',
+        `${p.place} इतनी देर ऑफ़लाइन था कि उसके लिए ${it.whose(p)} का hint नहीं रखा गया, इसलिए ${p.reader} को जवाब उसके बिना मिला।`,
+      splitBrain:
+        'यह split brain है: partition के दोनों तरफ़ write स्वीकार हुआ, और एक को दूसरे का पता नहीं था।',
+      bug: 'प्रोटोकॉल में ही bug था।',
     },
     fineIf: (p) => `सब ठीक होता, अगर ${p.b} को ${it.sum(p.told)} बताया जाता।`,
     fineIfNo: (p) => `सब ठीक होता, अगर ${p.b} को मना कर दिया जाता।`,
     show: 'वह पल दिखाइए',
     moment: {
-      died: (p) => `${it.whose(p)} का मैसेज यहीं ख़त्म हुआ। ${p.place} तक पहुँचा ही नहीं।`,
+      died: (p) => `${it.whose(p)} का मैसेज यहीं खो गया। वह ${p.place} तक पहुँचा ही नहीं।`,
       flying: (p) => `${it.whose(p)} का मैसेज अभी ${p.place} के रास्ते में था।`,
       unsent: (p) => `${p.place} को ${it.whose(p)} का पता नहीं था।`,
-      next: (p) => `${p.reader} को अब जो जवाब मिलेगा, वह कहीं नहीं बैठेगा।`,
+      next: (p) => `${p.reader} को अब जो जवाब मिलेगा, उससे violation होगा।`,
     },
     backTo: (p) => `${exactMoment(p.at)} पर वापस`,
-    message: { died: 'यहाँ ख़त्म', flying: 'रास्ते में', unsent: 'पता नहीं चला' },
+    message: { died: 'यहाँ खोया', flying: 'रास्ते में', unsent: 'पता नहीं चला' },
     at: (p) => `${moment(p.at)} पर पक्का हुआ।`,
     basis: {
-      values: 'सिर्फ़ लोगों को मिले जवाबों से जाँचा, और कुछ नहीं।',
-      versions: 'लोगों को मिले जवाबों से जाँचा, हर वर्शन की पहचान के साथ।',
-      state: 'कॉपी के अंदर भी देखकर जाँचा।',
+      values: 'सिर्फ़ क्लाइंट को मिले जवाबों से जाँचा गया।',
+      versions: 'क्लाइंट को मिले जवाबों से जाँचा गया, हर वर्ज़न की पहचान के साथ।',
+      state: 'Replica का अपना state भी देखकर जाँचा गया।',
     },
     list: (p) =>
-      p.n === p.of ? `इस रन के टकराव: ${count(p.of)}` : `${count(p.of)} टकराव में से पहले ${count(p.n)}`,
-    lost: 'कन्फ़र्म हुआ, फिर खो गया',
-    lostFirst: (p) => `कन्फ़र्म हुआ, फिर खो गया: ${count(p.of)} में से पहले ${count(p.n)}`,
+      p.n === p.of
+        ? `इस रन के violations: ${count(p.of)}`
+        : `${count(p.of)} violations में से पहले ${count(p.n)}`,
+    lost: 'Lost writes: कन्फ़र्म हुए, फिर खो गए',
+    lostFirst: (p) => `Lost writes: ${count(p.of)} में से पहले ${count(p.n)}`,
     why: {
       'no-leader': (p) =>
-        `${p.place} ${p.of} में से ${p.have} कॉपी तक पहुँचता है। अंदाज़ा लगाने के बजाय मना कर दिया।`,
+        `${p.place} ${p.of} में से ${p.have} replica तक पहुँचता है, यानी majority नहीं है। अंदाज़ा लगाने के बजाय उसने मना कर दिया।`,
       noLeaderYet: (p) =>
-        `${p.place} ${p.of} में से ${p.have} कॉपी तक पहुँचता है, तय करने के लिए काफ़ी, पर तब तक कोई लीडर नहीं था।`,
+        `${p.place} ${p.of} में से ${p.have} replica तक पहुँचता है, यानी majority है, पर तब तक leader नहीं चुना गया था।`,
       'stepped-down': (p) =>
-        `यह दूसरी कॉपियों की तरफ़ निकल चुका था, उसके बाद ${p.place} को पता चला कि लीडर से संपर्क नहीं रहा। इसलिए ${p.place} को नहीं पता कि आगे क्या हुआ।`,
+        `रिक्वेस्ट दूसरे replica की तरफ़ निकल चुकी थी, उसके बाद ${p.place} को पता चला कि leader से संपर्क नहीं रहा। इसलिए ${p.place} को नहीं पता कि आगे क्या हुआ।`,
       'no-quorum': (p) =>
-        `${p.place} के हिसाब से चालू कॉपी: ${p.have}; नियम को चाहिए: ${p.need}। भेजने से पहले ही मना किया।`,
-      'too-old': (p) => `${p.place} को जो पता है, वह अब बहुत पुराना है। थोड़ा रुकिए।`,
+        `${p.place} के हिसाब से चालू replica: ${p.have}; quorum के लिए चाहिए: ${p.need}। उसने भेजने से पहले ही मना कर दिया।`,
+      'too-old': (p) => `${p.place} का डेटा बहुत stale, यानी पुराना, हो चुका है। थोड़ा रुकिए।`,
       'partition-limit': (p) =>
         `${p.place} अपनी partition limit पर है: बाक़ी के पक्का करने तक और मंज़ूरी नहीं दे सकता।`,
       'share-limit': (p) =>
-        `यह ${p.place} के अपने हिस्से से ज़्यादा है। दूसरी कॉपियों के पास अभी बचा हो सकता है।`,
-      'size-limit': (p) => `यह रिकॉर्ड भर गया है: सिमुलेटर इसमें ${count(p.n)} एंट्री तक ही रखता है।`,
+        `यह ${p.place} के अपने हिस्से से ज़्यादा है। दूसरे replica के पास अभी बचा हो सकता है।`,
+      'size-limit': (p) => `यह key भर गई है: सिमुलेटर इसमें ${count(p.n)} entry तक ही रखता है।`,
       'timed-out': (p) => `${duration(p.after)} में जवाब नहीं आया। हुआ या नहीं, पता नहीं।`,
       noAnswer: (p) => `${duration(p.after)} में जवाब नहीं आया।`,
-      gaveUp: (p) =>
-        `${duration(p.after)} में जितनी कॉपी चाहिए, उतनी से जवाब नहीं आया, इसलिए कुछ लिखा नहीं गया।`,
-      overload: (p) => `${p.place} पर लाइन बहुत लंबी थी, इसलिए लौटा दिया।`,
-      mismatch: 'बीच में नंबर बदल गया था।',
+      gaveUp: (p) => `${duration(p.after)} में quorum से जवाब नहीं आया, इसलिए कुछ लिखा नहीं गया।`,
+      overload: (p) => `${p.place} पर overload था: queue भरी थी, इसलिए उसने मना कर दिया।`,
+      mismatch: 'बीच में वैल्यू बदल गई थी।',
       insufficient: (p) => `सिर्फ़ ${it === money ? it.left(p.left) : it.sum(p.left)}।`,
-      unsupported: 'यह सिस्टम इस सवाल को नहीं जानता।',
-      switched: 'जवाब आने से पहले नियम बदल दिया गया।',
+      unsupported: 'इस सिस्टम में यह ऑपरेशन नहीं होता।',
+      switched: 'जवाब आने से पहले mode बदल दिया गया।',
       returned: 'दूसरी तरफ़ से समय पर जवाब नहीं आया। पेमेंट नहीं हुआ; जो कटा था, वह लौट आता है।',
-      'breaker-open': 'शुरू ही नहीं हुआ: जिस दूसरी सर्विस की ज़रूरत है, वह अभी जवाब नहीं दे रही।',
+      'breaker-open':
+        'रिक्वेस्ट शुरू ही नहीं हुई: circuit breaker open है, क्योंकि एक ज़रूरी सर्विस जवाब नहीं दे रही।',
       'replica-down': (p) => `${p.place} बंद है, उसने कॉल नहीं ली।`,
     },
   };

@@ -23,29 +23,29 @@ interface At {
 }
 
 const written = (it: KeptEn) => ({
-  title: 'Who told whom, and when',
+  title: 'Space-time diagram',
   means:
     'Time runs to the right. Each slanted line is a message: press one to see why it was sent.',
   label: 'Space-time diagram',
-  farther: 'More time in the picture',
-  nearer: 'Less time in the picture',
+  farther: 'Show a longer time span',
+  nearer: 'Show a shorter time span',
   follow: 'Follow',
   wide: 'Larger',
   table: 'Table',
   show: 'What is shown',
   kinds: {
     request: 'Requests',
-    copy: 'Copies',
-    answer: 'Answers',
+    copy: 'Replication',
+    answer: 'Replies',
     vote: 'Votes',
     repair: 'Repairs',
-    beat: 'Signs of life',
+    beat: 'Heartbeats',
   },
   fold: 'Without repeats',
   line: 'Whose messages',
   everybody: 'Everybody',
   whole: 'Show everything again',
-  cut: 'cut',
+  cut: 'partition',
   /** Two answers, each as "Asha's payment of ₹400". */
   clash: (p: { a: string; b: string }) => `${p.a} and ${p.b} cannot both be right.`,
   /** Of the first of the two. */
@@ -53,11 +53,11 @@ const written = (it: KeptEn) => ({
   neverArrived: 'never arrived',
   neverSent: 'never sent',
   faults: {
-    blocked: 'one-way cut',
+    blocked: 'one-way partition',
     held: 'held back',
     storm: 'storm',
     slow: 'slow or lossy',
-    skew: 'wrong clock',
+    skew: 'clock skew',
   },
   down: 'down',
   paused: 'paused',
@@ -68,7 +68,7 @@ const written = (it: KeptEn) => ({
   reading: (p: { at: number }) => `Playing the run again, up to ${fineMoment(p.at)}`,
   failed: 'This run could not be played again. Close the picture and open it once more.',
   leftOut: {
-    people: (p: { n: number }) => `${count(p.n)} messages of customers without a line are hidden.`,
+    people: (p: { n: number }) => `${count(p.n)} messages of clients without a line are hidden.`,
     kinds: (p: { n: number }) => `${count(p.n)} messages are hidden: their kind is off.`,
     folded: (p: { n: number }) => `${count(p.n)} repeats are hidden.`,
     many: (p: { n: number }) => `${count(p.n)} more did not fit.`,
@@ -79,44 +79,42 @@ const written = (it: KeptEn) => ({
   more: (p: { n: number }) => `Show ${count(p.n)} more`,
   go: 'Go to this moment',
   only: 'Only what belongs to it',
-  release: 'Choose nothing',
+  release: 'Clear the selection',
   why: 'Why it was sent',
   led: 'What it led to',
   ledNone: 'To no further message.',
-  legend:
-    'Thick: how it came about. Solid: what could have led to it. Dashed: what could know of it.',
+  legend: 'Thick: the chain that caused it. Solid: its causal past. Dashed: its causal future.',
   term: 'happens-before',
   save: {
     title: 'For other tools',
     json: 'Save the whole run for Perfetto',
     log: 'Save this picture for ShiViz',
     means:
-      'Perfetto draws every message by time, ShiViz by what came before what. Both read these files as they are.',
+      'Perfetto draws every message by time, ShiViz by vector clocks. Both read these files as they are.',
     writing: 'Writing the file …',
     failed: 'It could not be written. Try it once more.',
   },
   began: {
     hand: (p: { who: string; what: string; at: number }) =>
-      `${fineMoment(p.at)}: a hand pressed a button on ${p.who}’s phone. That is ${p.what}.`,
+      `${fineMoment(p.at)}: somebody pressed a button on ${p.who}’s phone. That is ${p.what}.`,
     workload: (p: { who: string; what: string; at: number }) =>
-      `${fineMoment(p.at)}: ${p.who} wanted something. That is ${p.what}.`,
-    again: (p: { n: number }) => `This is try ${p.n}, since the one before was refused.`,
+      `${fineMoment(p.at)}: ${p.who} sent a request. That is ${p.what}.`,
+    again: (p: { n: number }) => `This is attempt ${p.n}: the one before was refused.`,
     boot: (p: At) => `${p.place} started.`,
-    unknown: 'A timer ran out.',
+    unknown: 'A timer fired.',
     timers: {
-      election: (p: At) => `A timer ran out: ${p.place} had heard no leader for too long.`,
-      heartbeat: (p: At) => `A timer ran out: ${p.place} was due to give a sign of life.`,
-      gather: (p: At) => `A timer ran out: ${p.place} had looked for a leader long enough.`,
-      call: (p: At) =>
-        `A timer ran out: ${p.place} had waited long enough for another service’s answer.`,
-      request: (p: At) =>
-        `A timer ran out: a request at ${p.place} has waited long enough for a leader.`,
-      batch: (p: At) => `A timer ran out: by ${p.place}’s clock the next batch is due.`,
-      tend: (p: At) => `A timer ran out: ${p.place} gives of its share to copies that have less.`,
-      hints: (p: At) => `A timer ran out: ${p.place} checks whom it can give the notes it keeps.`,
+      election: (p: At) => `Election timeout: ${p.place} had not heard from a leader for too long.`,
+      heartbeat: (p: At) => `A timer fired: ${p.place} was due to send a heartbeat.`,
+      gather: (p: At) => `Timeout: ${p.place} had probed for a leader long enough.`,
+      call: (p: At) => `Timeout: ${p.place} had waited long enough for another service’s reply.`,
+      request: (p: At) => `Timeout: a request at ${p.place} had waited long enough for a leader.`,
+      batch: (p: At) => `A timer fired: by ${p.place}’s clock the next batch is due.`,
+      tend: (p: At) =>
+        `A timer fired: ${p.place} gives part of its share to replicas that have less.`,
+      hints: (p: At) => `A timer fired: ${p.place} tries hinted handoff for the hints it holds.`,
       'anti-entropy': (p: At) =>
-        `A timer ran out: it was ${p.place}’s turn to compare notes with another copy.`,
-      operation: (p: At) => `A timer ran out: ${p.place} had waited long enough for answers.`,
+        `A timer fired: it was ${p.place}’s turn for anti-entropy with another replica.`,
+      operation: (p: At) => `Timeout: coordinator ${p.place} had waited long enough for replies.`,
     },
     earlier: (p: { n: number }) =>
       p.n === 1
@@ -124,33 +122,34 @@ const written = (it: KeptEn) => ({
         : `Then ${count(p.n)} messages that are no longer kept.`,
   },
   fate: {
-    flying: (p: { due: number }) => `On its way, due at ${fineMoment(p.due)}.`,
-    waiting: (p: { to: string }) => `It has come to ${p.to}, and waits there.`,
+    flying: (p: { due: number }) => `In flight, due at ${fineMoment(p.due)}.`,
+    waiting: (p: { to: string }) => `It has reached ${p.to}, and waits there.`,
     delivered: (p: { at: number; took: number }) =>
-      `Taken in at ${fineMoment(p.at)}, after ${duration(p.took)}.`,
-    cut: (p: { at: number; cable: string }) => `Died at ${fineMoment(p.at)} on ${p.cable}, cut.`,
+      `Delivered at ${fineMoment(p.at)}, after ${duration(p.took)}.`,
+    cut: (p: { at: number; cable: string }) =>
+      `Lost at ${fineMoment(p.at)} on ${p.cable}, which was cut.`,
     loss: (p: { at: number }) => `Lost on the way at ${fineMoment(p.at)}.`,
     resent: (p: { at: number }) =>
-      `Lost on the way at ${fineMoment(p.at)}. Its sender notices, and sends it again.`,
+      `Lost on the way at ${fineMoment(p.at)}. Its sender notices, and retransmits it.`,
     down: (p: { at: number; to: string }) =>
-      `Came to ${p.to} at ${fineMoment(p.at)}, while it was down.`,
+      `Reached ${p.to} at ${fineMoment(p.at)}, while it was down.`,
     overload: (p: { at: number; to: string }) =>
-      `Turned away by ${p.to} at ${fineMoment(p.at)}: too much was waiting.`,
-    block: (p: { at: number }) => `Stopped by a one-way cut at ${fineMoment(p.at)}.`,
+      `Rejected by ${p.to} at ${fineMoment(p.at)}: its queue was full.`,
+    block: (p: { at: number }) => `Lost in a one-way partition at ${fineMoment(p.at)}.`,
     switch: (p: { at: number }) =>
-      `Came too late, at ${fineMoment(p.at)}: the rule had changed, and nobody could read it.`,
+      `Came too late, at ${fineMoment(p.at)}: the mode had changed, and nobody could read it.`,
   },
   /** The same in a word or two, for lists. */
   shortFate: {
-    flying: 'on its way',
+    flying: 'in flight',
     waiting: 'waits',
     delivered: 'arrived',
-    cut: 'died at the cut',
+    cut: 'lost at a cut cable',
     loss: 'lost',
-    resent: 'lost, sent again',
-    down: 'found nobody',
-    overload: 'turned away',
-    block: 'stopped',
+    resent: 'lost, retransmitted',
+    down: 'receiver down',
+    overload: 'queue full',
+    block: 'blocked',
     switch: 'too late',
   },
   /** What a message says. */
@@ -158,60 +157,59 @@ const written = (it: KeptEn) => ({
     request: (p: About) => `${p.from} asks ${p.to} for ${p.what}.`,
     reply: (p: Ends & { told: string }) => `${p.from} answers ${p.to}: ${p.told}.`,
     replyUnknown: (p: Ends) => `${p.from} cannot tell ${p.to} whether it happened.`,
-    forward: (p: About) => `${p.from} takes ${p.to} for the leader, and passes on ${p.what}.`,
+    forward: (p: About) => `${p.from} takes ${p.to} for the leader, and forwards ${p.what}.`,
     forwardReply: (p: About & { ok: boolean }) =>
       p.ok
         ? `${p.from} tells ${p.to}: yes to ${p.what}.`
         : `${p.from} tells ${p.to}: no to ${p.what}.`,
     readIndex: (p: About & { index: number }) =>
-      `${p.from} still leads. ${p.to} may answer ${p.what} itself, once it has entry ${p.index}.`,
+      `ReadIndex: ${p.from} is still leader. ${p.to} may answer ${p.what} itself, once it has log entry ${p.index}.`,
     notLeader: (p: About) =>
-      `${p.from} tells ${p.to} that it does not lead. It did nothing with ${p.what}.`,
+      `${p.from} tells ${p.to} that it is not the leader. It did nothing with ${p.what}.`,
     append: (p: Ends & { whats: string; first: number; last: number; term: number }) =>
-      `${p.from} leads (term ${p.term}) and gives ${p.to} ${
-        p.first === p.last ? `entry ${p.last}` : `entries ${p.first} to ${p.last}`
-      } for its log: ${p.whats}.`,
+      `AppendEntries: leader ${p.from} (term ${p.term}) sends ${p.to} log ${p.first === p.last ? `entry ${p.last}` : `entries ${p.first} to ${p.last}`}: ${p.whats}.`,
     beat: (p: Ends & { term: number; committed: number }) =>
-      `${p.from} tells ${p.to} that it still leads (term ${p.term}), and that entries up to ${p.committed} are committed.`,
+      `Heartbeat: ${p.from} tells ${p.to} that it is still leader (term ${p.term}), and that the commit index is ${p.committed}.`,
     snapshot: (p: Ends & { index: number }) =>
-      `${p.from} no longer has the entries that ${p.to} lacks, and sends what they led to, up to entry ${p.index}.`,
+      `InstallSnapshot: ${p.from} no longer has the log entries that ${p.to} lacks, and sends a snapshot up to entry ${p.index}.`,
     appended: (p: Ends & { index: number }) =>
-      `${p.from} tells ${p.to} that their logs agree up to entry ${p.index}.`,
+      `${p.from} tells ${p.to} that their logs match up to entry ${p.index}.`,
     notAppended: (p: Ends & { index: number }) =>
-      `${p.from} cannot take what ${p.to} sent: its own log does not fit at entry ${p.index}.`,
+      `${p.from} rejects AppendEntries from ${p.to}: its log does not match at entry ${p.index}.`,
     vote: (p: Ends & { term: number }) =>
-      `${p.from} wants to lead (term ${p.term}) and asks ${p.to} for its vote.`,
+      `RequestVote: candidate ${p.from} (term ${p.term}) asks ${p.to} for its vote.`,
     voted: (p: Ends & { term: number; granted: boolean }) =>
-      `${p.from} gives ${p.to} ${p.granted ? 'its' : 'no'} vote (term ${p.term}).`,
+      `${p.from} ${p.granted ? 'grants' : 'denies'} ${p.to} its vote (term ${p.term}).`,
     preVote: (p: Ends) =>
-      `${p.from} hears no leader, and asks ${p.to} whether it could win a vote.`,
+      `PreVote: ${p.from} hears no leader, and asks ${p.to} whether it could win an election.`,
     preVoted: (p: Ends & { granted: boolean }) =>
-      `${p.from} tells ${p.to}: ${p.granted ? 'yes, you could win a vote' : 'no, not now'}.`,
-    canYouHear: (p: Ends) => `${p.from} knows no leader, and asks ${p.to}: can you hear me?`,
-    hearYou: (p: Ends) => `${p.from} tells ${p.to}: I can hear you.`,
-    alive: (p: Ends) => `${p.from} tells ${p.to} that it is alive.`,
-    passOn: (p: About) => `${p.from} has no copy of its own, and passes on to ${p.to}: ${p.what}.`,
-    readRequest: (p: About) => `${p.from} asks ${p.to} what it holds, for ${p.what}.`,
+      `${p.from} ${p.granted ? 'grants' : 'denies'} ${p.to} its PreVote.`,
+    canYouHear: (p: Ends) => `${p.from} knows no leader, and probes whether it can reach ${p.to}.`,
+    hearYou: (p: Ends) => `${p.from} answers the probe from ${p.to}.`,
+    alive: (p: Ends) => `Heartbeat: ${p.from} tells ${p.to} that it is alive.`,
+    passOn: (p: About) =>
+      `${p.from} is not a replica of this key, and forwards to ${p.to}: ${p.what}.`,
+    readRequest: (p: About) => `${p.from} asks ${p.to} for its version, for ${p.what}.`,
     readReply: (p: Version) =>
       p.value === null
         ? `${p.from} tells ${p.to} that it holds nothing.`
         : `${p.from} tells ${p.to} that it holds ${it.sum(p.value)}, written by ${p.version}.`,
     copy: (p: Version) =>
-      `${p.from} gives ${p.to} a copy to keep: ${it.sum(p.value ?? 0)}, written by ${p.version}.`,
+      `${p.from} replicates a write to ${p.to}: ${it.sum(p.value ?? 0)}, written by ${p.version}.`,
     hint: (p: Version & { owner: string }) =>
-      `${p.from} leaves a note with ${p.to} for ${p.owner}, which does not answer: ${it.sum(p.value ?? 0)}, written by ${p.version}.`,
-    copied: (p: About) => `${p.from} tells ${p.to} that it keeps ${p.what}.`,
+      `${p.from} leaves a hint with ${p.to} for ${p.owner}, which does not answer: ${it.sum(p.value ?? 0)}, written by ${p.version}.`,
+    copied: (p: About) => `${p.from} acknowledges to ${p.to} that it has stored ${p.what}.`,
     repair: (p: Version) =>
-      `${p.from} saw that ${p.to} is out of date, and sends it ${it.sum(p.value ?? 0)}, written by ${p.version}.`,
-    repaired: (p: Ends) => `${p.from} tells ${p.to} that it has caught up.`,
+      `Read repair: ${p.from} saw that ${p.to} is stale, and sends it ${it.sum(p.value ?? 0)}, written by ${p.version}.`,
+    repaired: (p: Ends) => `${p.from} acknowledges the read repair to ${p.to}.`,
     handoff: (p: Ends & { whats: string }) =>
-      `${p.from} hands ${p.to} the notes it kept for it: ${p.whats}.`,
+      `Hinted handoff: ${p.from} delivers to ${p.to} the hints it kept for it: ${p.whats}.`,
     handedOff: (p: Ends & { whats: string }) =>
-      `${p.from} has the notes, and ${p.to} may forget them: ${p.whats}.`,
-    compare: (p: Ends) => `${p.from} compares notes with ${p.to}: sums over all that it holds.`,
+      `${p.from} has the hints, and ${p.to} may delete them: ${p.whats}.`,
+    compare: (p: Ends) => `Anti-entropy: ${p.from} compares Merkle trees with ${p.to}.`,
     exchange: (p: Ends & { whats: string }) =>
-      `${p.from} and ${p.to} differ, so ${p.from} sends what it has: ${p.whats}.`,
-    entries: { 'no-op': 'the first entry of its term', configuration: 'the list of members' },
+      `Anti-entropy: ${p.from} and ${p.to} differ, so ${p.from} sends its versions: ${p.whats}.`,
+    entries: { 'no-op': 'the no-op of its term', configuration: 'the membership' },
     nothing: 'nothing',
   },
 });

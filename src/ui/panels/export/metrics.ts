@@ -111,7 +111,7 @@ function latencyRows({ meters, state: { slice } }: Told): readonly Row[] {
   const kinds = { read: meters.check, write: meters.payment };
   return (['read', 'write'] as const).flatMap((kind): Row[] => {
     const { count, p50, p99, max } = slice.meters.latency[kind];
-    const means = (what: string): string => `${meters.latency}: ${kinds[kind]}, ${what}`;
+    const means = (what: string): string => `${meters.latencyTerm}: ${kinds[kind]}, ${what}`;
     return [
       [`latencyMs.${kind}.count`, count, null, '', means(meters.through)],
       [`latencyMs.${kind}.p50`, inMs(p50), null, 'ms', means(meters.half)],
@@ -135,21 +135,21 @@ function copyRows({ words, meters, state: { scenario, run, slice } }: Told): rea
   const declined = slice.operations.filter(({ outcome }) => outcome === 'declined').length;
   const { charts } = meters;
   return [
-    ['stale', stale.reads, null, '', meters.stale],
-    ['stale.worstMs', inMs(stale.worstT), null, 'ms', `${meters.stale}: ${meters.old}`],
-    ['stale.worstVersions', stale.worstK, null, '', `${meters.stale}: ${meters.versions}`],
-    ['apart.copies', divergence.replicas, copies, '', `${meters.apart}: ${charts.copies}`],
-    ['apart.records', divergence.keys, null, '', `${meters.apart}: ${charts.records}`],
-    ['hints', hints.reduce((sum, { count }) => sum + count, 0), null, '', meters.hints],
+    ['stale', stale.reads, null, '', meters.staleTerm],
+    ['stale.worstMs', inMs(stale.worstT), null, 'ms', `${meters.staleTerm}: ${meters.old}`],
+    ['stale.worstVersions', stale.worstK, null, '', `${meters.staleTerm}: ${meters.versions}`],
+    ['apart.copies', divergence.replicas, copies, '', `${meters.apartTerm}: ${charts.copies}`],
+    ['apart.records', divergence.keys, null, '', `${meters.apartTerm}: ${charts.records}`],
+    ['hints', hints.reduce((sum, { count }) => sum + count, 0), null, '', meters.hintsTerm],
     [
       'convergedAfterMs',
       healed.kind === 'converged' ? inMs(healed.took) : null,
       null,
       'ms',
-      meters.healed,
+      meters.healedTerm,
     ],
-    ['lost', lost.length, null, '', meters.lost],
-    ['lost.amount', amount, null, unit, meters.lost],
+    ['lost', lost.length, null, '', meters.lostTerm],
+    ['lost.amount', amount, null, unit, meters.lostTerm],
     ['declined', declined, null, '', words.outcome.declined],
     ['messages', traffic.sent, null, '', `${meters.messages}: ${charts.sent}`],
     ['messages.serving', traffic.serving, null, '', `${meters.messages}: ${charts.serving}`],
@@ -166,7 +166,7 @@ function sessionRows({ words, meters, state: { slice } }: Told): readonly Row[] 
         checked - undecided - violations,
         checked,
         '',
-        `${personName(words, client)}: ${meters.guarantees[guarantee].says}`,
+        `${personName(words, client)}: ${meters.guarantees[guarantee].term}`,
       ];
     }),
   );

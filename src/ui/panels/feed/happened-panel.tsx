@@ -1,4 +1,4 @@
-/** What happened, in two views: told line by line, or drawn as who told whom. */
+/** The run in two views: the event log and the space-time diagram. */
 import { createElement } from 'react';
 import type { ComponentType } from 'react';
 import { pointAt } from '../../../store/jobs/weaving.ts';
@@ -27,7 +27,7 @@ export function HappenedPanel({ inside }: InsideView) {
   };
   const drawn = useApp(({ panel }) => panel === 'space-time');
   return (
-    <Panel title={says.title}>
+    <Panel title={drawn ? says.views['space-time'] : says.title}>
       <fieldset className="panel-views">
         <legend className="sr-only">{says.views.label}</legend>
         {VIEWS.map((view) => (

@@ -42,7 +42,7 @@ export function Ladder({
       {GROUPS.map((group) => (
         <section key={group} className="ladder-group" data-group={group}>
           <h3>
-            {words.underCut[group]} <small>({words.underCutTerms[group]})</small>
+            {words.underCutTerms[group]} <small>({words.underCut[group]})</small>
           </h3>
           <ul>
             {CONSISTENCY_MODELS.filter((model) => UNDER_CUT[model] === group).map((model) => (

@@ -72,7 +72,7 @@ export function Lattice({ rungs }: { readonly rungs: ToldLadder['rungs'] }) {
             >
               <StandingShape standing={standingOf(rungs[model])} />
             </g>
-            {linesOf(says.ladder.models[model].short).map((line, at) => (
+            {linesOf(says.ladder.shortTerms[model]).map((line, at) => (
               <text key={line} y={29 + at * 15} textAnchor="middle">
                 {line}
               </text>

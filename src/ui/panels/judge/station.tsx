@@ -1,4 +1,4 @@
-/** One promise, as a station of the line down the page: what it is, what it means, how it stands. */
+/** One consistency model or invariant, as a station of the line down the page: what it is, what it means, how it stands. */
 import type { ReactNode } from 'react';
 import { StandingMark } from './marks.tsx';
 import type { Standing } from './standing.ts';
@@ -20,7 +20,7 @@ export function Station(props: {
     <li data-promise={id} data-standing={standing}>
       <StandingMark standing={standing} />
       <div>
-        <b>{name}</b> <small>({term})</small>
+        <b>{term}</b> <small>({name})</small>
         <p className="second">{means}</p>
         <p className="standing">{stands}</p>
         {standing === 'broken' && children}

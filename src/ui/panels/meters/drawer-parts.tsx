@@ -1,4 +1,4 @@
-/** A heading with the field's term. */
+/** A heading that has the field's term first, and plain words as its gloss. */
 import type { ReactNode } from 'react';
 
 export function Heading({
@@ -10,7 +10,13 @@ export function Heading({
 }) {
   return (
     <h3>
-      {children} {term !== undefined && <small>({term})</small>}
+      {term === undefined ? (
+        children
+      ) : (
+        <>
+          {term} <small>({children})</small>
+        </>
+      )}
     </h3>
   );
 }

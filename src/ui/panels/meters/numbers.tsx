@@ -52,7 +52,7 @@ export function Latency({ meters, slice }: Part) {
     <>
       <Heading term={meters.latencyTerm}>{meters.latency}</Heading>
       <RowTable
-        caption={meters.latency}
+        caption={meters.latencyTerm}
         heads={[meters.kind, meters.through, meters.half, meters.most, meters.slowest]}
         rows={KINDS.map((kind) => {
           const { count: n, p50, p99, max } = slice.meters.latency[kind];

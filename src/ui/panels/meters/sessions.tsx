@@ -61,7 +61,7 @@ function Phones({ meters }: { readonly meters: MeterMessages }) {
   const place = useAskedFor();
   if (phones.length === 0) return null;
   return (
-    <section ref={place} tabIndex={-1} aria-label={meters.sessions}>
+    <section ref={place} tabIndex={-1} aria-label={meters.sessionsTerm}>
       <Heading term={meters.sessionsTerm}>{meters.sessions}</Heading>
       <p className="second">{meters.sessionsMean}</p>
       {phones.map((phone) => (
@@ -104,7 +104,7 @@ function PhoneSession({
             return (
               <tr key={guarantee}>
                 <th scope="row">
-                  {says} <small>({term})</small>
+                  {term} <small>({says})</small>
                 </th>
                 <td className={`standing standing-${standingOf(status)}`}>
                   {standingText(meters, status)}

@@ -17,7 +17,7 @@ import type { ProofMessages } from '../../../words/load-proof.ts';
 import { useApp, useShell, useWords } from '../../base/context.ts';
 import { usePanelPart } from '../../base/late.ts';
 import { amountAsked, toldAs } from '../../told/phone-text.ts';
-import { causeText } from '../../proof/cause-text.ts';
+import { causeText, isSplitBrain } from '../../proof/cause-text.ts';
 import { HalfMark, ProofPicture } from '../../proof/proof-picture.tsx';
 import { runHeadline, runProof } from '../../proof/run-proof.ts';
 import type { RunProof } from '../../proof/run-proof.ts';
@@ -146,6 +146,7 @@ function Proof({
       )}
       <h3>{says.cause.label}</h3>
       <p>{proof.cause}</p>
+      {isSplitBrain(all, violation) && <p>{says.cause.splitBrain}</p>}
       {proof.fine !== null && <p>{proof.fine}</p>}
       <button
         type="button"

@@ -9,124 +9,127 @@ import type { KeptHi } from '../../kept/hi.ts';
 
 const written = (it: KeptHi): FeedWords => ({
   lostCause,
-  title: 'Kya-kya hua',
-  views: { label: 'Kaise dekhna hai', feed: 'Line by line', 'space-time': 'Kisne kisko bataya' },
+  title: 'Event log',
+  views: { label: 'Kaise dekhna hai', feed: 'Event log', 'space-time': 'Space-time diagram' },
   means:
     'Sabse naya upar, screen wale pal tak. Us pal par jaane ke liye line dabaiye. Dekhne se kuch nahi badalta.',
   onScreen: 'Screen par',
   backTo: (p) => `${fineMoment(p.at)} par wapas`,
-  newer: (p) => `${count(p.n)} nayi: dikhaiye`,
+  newer: (p) => `${count(p.n)} naye events dikhaiye`,
   none: 'Abhi kuch nahi hua.',
   noneOf: 'Is tarah ka ab tak kuch nahi.',
-  letGo: (p) => `Purani lines hata di gayi; sabse nayi ${count(p.kept)} rakhi hain.`,
+  letGo: (p) => `Purane events hata diye gaye; sabse naye ${count(p.kept)} rakhe hain.`,
   times: (p) => `${count(p.n)} baar`,
   until: (p) => `${fineMoment(p.to)} tak`,
   place: 'Jagah',
   everywhere: 'Sab jagah',
   show: 'Kya dikhana hai',
   kinds: {
-    votes: 'Votes',
-    copies: 'Copies',
+    votes: 'Elections',
+    copies: 'Replication',
     answers: 'Jawab',
     repairs: 'Repair',
-    faults: 'Gadbadi',
+    faults: 'Faults',
     verdicts: 'Faisle',
   },
   whose: {
     pay: (p) =>
       `${p.name} ka ${it === money ? `${it.sum(p.amount)} ka payment` : it.deed('pay', p.amount)}`,
-    check: (p) => `${p.name} ka ${it.nouns.check}`,
+    check: (p) => `${p.name} ka read`,
     add: (p) =>
       `${p.name} ka ${it === money ? `${it.sum(p.amount)} ka deposit` : it.deed('add', p.amount)}`,
     write: (p) =>
       it === money
         ? `${p.name} ki ${it.sum(p.amount)} ki entry`
         : `${p.name} ka ${it.deed('write', p.amount)}`,
-    crowd: it === money ? 'customers ki requests' : 'logon ki requests',
-    noOp: 'apne term ki pehli entry',
-    brought: 'purane rule mein kisi copy ke paas jo tha, woh',
+    crowd: 'background clients ki requests',
+    noOp: 'apne term ki no-op entry',
+    brought: 'ek replica ki pichhle mode wali value',
     initial: `shuruaati ${it.state}`,
     unnamed: 'ek request',
   },
   says: {
     'became-pre-candidate': (p) =>
-      `${p.places} ko leader se koi khabar nahi, sawaal: vote milenge?`,
-    'became-candidate': (p) =>
-      `${p.place} leader banne ke liye votes maangta hai (term ${p.term}).`,
+      `${p.places} ko leader se koi khabar nahi mili, isliye PreVote shuru hua.`,
+    'became-candidate': (p) => `${p.place} candidate bankar votes maangta hai (term ${p.term}).`,
     'became-leader': (p) =>
-      `${p.place} leader bana, ${p.of} mein se ${plural(p.votes, 'vote')} se (term ${p.term}).`,
+      `${p.place} ${p.of} mein se ${plural(p.votes, 'vote')} paakar leader bana (term ${p.term}).`,
     'stepped-down': {
       'higher-term': (p) => `${p.place} ab leader nahi: naya term shuru ho gaya.`,
       'lost-majority': (p) => `${p.place} ab leader nahi: majority se contact toot gaya.`,
-      removed: (p) => `${p.place} ab leader nahi: woh tay karne walon mein nahi raha.`,
+      removed: (p) => `${p.place} ab leader nahi: woh voting member nahi raha.`,
     },
-    'lost-leader': (p) => `${p.places} ko leader, ${p.other}, se bahut der se koi khabar nahi.`,
+    'lost-leader': (p) =>
+      `Election timeout: ${p.places} ko leader, ${p.other}, se koi khabar nahi mili.`,
     'granted-vote': (p) =>
       `${p.places} ${p.other} ko vote ${p.many ? 'dete hain' : 'deta hai'} (term ${p.term}).`,
     'refused-vote': {
       'old-term': (p) =>
         `${p.places} ${p.other} ko vote nahi ${p.many ? 'dete' : 'deta'}: woh term beet chuka.`,
       'already-voted': (p) =>
-        `${p.places} ${p.other} ko vote nahi ${p.many ? 'dete' : 'deta'}: is term ka vote ja chuka.`,
+        `${p.places} ${p.other} ko vote nahi ${p.many ? 'dete' : 'deta'}: is term ka vote pehle hi diya ja chuka hai.`,
       'log-behind': (p) =>
-        `${p.places} ${p.other} ko vote nahi ${p.many ? 'dete' : 'deta'}: apne logs mein zyada hai.`,
+        `${p.places} ${p.other} ko vote nahi ${p.many ? 'dete' : 'deta'}: candidate ka Raft log peeche hai.`,
       'hears-leader': (p) =>
         `${p.places} ${p.other} ko vote nahi ${p.many ? 'dete' : 'deta'}: leader se khabar mil rahi hai.`,
     },
-    appended: (p) => `${p.place} ${p.what} apne logs mein likhta hai, entry ${p.index}.`,
+    appended: (p) => `${p.place} log entry ${p.index} jodta hai: ${p.what}.`,
     'changed-members': (p) =>
       p.joint
-        ? `${p.place} ke hisaab se ab yeh tay karenge, pehle ab tak walon ke saath milkar: ${p.others} (entry ${p.index}).`
-        : `${p.place} likhta hai ki ab se kaun tay karega: ${p.others} (entry ${p.index}).`,
+        ? `${p.place} joint consensus se membership badalna shuru karta hai. Naye members: ${p.others} (log entry ${p.index}).`
+        : `${p.place} nayi membership likhta hai: ${p.others} (log entry ${p.index}).`,
     committed: (p) =>
-      `Zyadatar copies ke paas entry ${p.index} hai, toh ${p.place} usko commit karta hai.`,
+      `Log entry ${p.index} majority ke paas hai, isliye ${p.place} usko commit karta hai.`,
     'refused-entries': {
       'old-term': (p) => `${p.place} aise leader ki entries nahi leta jiska term beet chuka.`,
-      gap: (p) => `${p.place} ke paas ${p.index} tak ki entries nahi hain, woh maangta hai.`,
-      conflict: (p) => `${p.place} ke paas leader se alag entry ${p.index} hai, woh bata deta hai.`,
+      gap: (p) =>
+        `${p.place} ke paas ${p.index} tak ki log entries poori nahi hain, isliye woh unko maangta hai.`,
+      conflict: (p) =>
+        `${p.place} batata hai ki uski log entry ${p.index} leader ki entry se alag hai.`,
     },
     truncated: (p) =>
       p.from === p.to
-        ? `${p.place} apni entry ${p.from} hata deta hai: leader ke paas doosri hai.`
-        : `${p.place} apni entries ${p.from} se ${p.to} hata deta hai: leader ke paas doosri hain.`,
+        ? `${p.place} apni log entry ${p.from} hata deta hai: leader ki entry alag hai.`
+        : `${p.place} apni log entries ${p.from} se ${p.to} hata deta hai: leader ki entries alag hain.`,
     compacted: (p) => `${p.place} ${p.index} se pehle ki entries ki jagah ek snapshot rakhta hai.`,
     'sent-snapshot': (p) =>
       `${p.other} ko jo entries chahiye, woh ${p.place} ke paas ab nahi: woh entry ${p.index} tak ka snapshot bhejta hai.`,
     'installed-snapshot': (p) =>
       `${p.place} entry ${p.index} tak sab kuch leader ke snapshot se le leta hai.`,
     'read-index': (p) =>
-      `${p.place} pehle pakka karta hai ki woh ab bhi leader hai, phir jawab dega: ${p.what} (entry ${p.index} tak).`,
+      `ReadIndex: ${p.place} jawab dene se pehle pakka karta hai ki woh ab bhi leader hai: ${p.what} (log entry ${p.index} tak).`,
     'leased-read': (p) =>
-      `${p.place} bina pooche jawab deta hai, kyunki abhi koi aur leader chuna nahi ja sakta: ${p.what} (entry ${p.index} tak).`,
+      `Lease read: ${p.place} bina pooche jawab deta hai, kyunki abhi koi aur leader chuna nahi ja sakta: ${p.what} (log entry ${p.index} tak).`,
     'follower-read': (p) =>
-      `${p.place} leader nahi, phir bhi apni copy se jawab deta hai: ${p.what}. Leader ne entry ${p.index} tak pakka kiya.`,
+      `Follower read: ${p.place} khud jawab deta hai: ${p.what}. Leader ne log entry ${p.index} tak confirm kiya hai.`,
     'local-read': (p) =>
-      `${p.place} kisi se pooche bina, entry ${p.index} se jawab deta hai: ${p.what}. Jawab purana ho sakta hai.`,
+      `Local read: ${p.place} kisi se pooche bina, log entry ${p.index} se jawab deta hai: ${p.what}. Jawab stale ho sakta hai.`,
     forwarded: (p) => `${p.place} apne leader, ${p.other}, ko bhejta hai: ${p.what}.`,
     gathering: (p) =>
-      `${p.place} ko koi leader nahi pata, sabse poochta hai: ${p.of} mein se ${p.have} tak pahuncha, ${p.need} tay kar sakte hain.`,
+      `${p.place} ko leader ka pata nahi, isliye sabse poochta hai: ${p.of} mein se ${p.have} replicas tak pahunch hai, majority ke liye ${p.need} chahiye.`,
     refused: {
       noLeader: (p) => `${p.place} ne mana kiya: ${p.what}. Koi leader nahi mila.`,
       other: (p) => `${p.place} ne mana kiya: ${p.what}.`,
     },
     'duplicate-answered': (p) =>
-      `${p.place} yeh pehle kar chuka hai, wahi jawab phir deta hai: ${p.what}.`,
+      `${p.place} yeh pehle hi apply kar chuka hai, isliye retry ko wahi jawab deta hai: ${p.what}.`,
     calls: {
       acts: {
         take: 'paise kaatiye',
         give: 'paise jama kijiye',
-        'hold-to-take': 'paise hold karke ready rahiye',
-        'hold-to-give': 'ready rahiye',
-        settle: 'ab kar dijiye',
-        undo: 'wapas kijiye',
+        'hold-to-take': 'prepare: paise hold kijiye',
+        'hold-to-give': 'prepare: taiyaar rahiye',
+        settle: 'commit kijiye',
+        undo: 'rollback kijiye',
         other: 'apna hissa kijiye',
       },
       asks: (p) => `${p.place} ${p.other} se kehta hai, “${p.act}”: ${p.what}.`,
-      again: (p) => `${p.place} usi id se ${p.other} se phir kehta hai, “${p.act}”: ${p.what}.`,
+      again: (p) =>
+        `${p.place} usi idempotency key ke saath ${p.other} se phir kehta hai, “${p.act}”: ${p.what}.`,
       yes: (p) => `${p.place} ko ${p.other} se haan mili: ${p.what}.`,
       no: (p) => `${p.place} ko ${p.other} se na mili: ${p.what}.`,
       silent: (p) =>
-        `${p.place} ko ${p.other} se jawab nahi mila, hua ya nahi pata nahi: ${p.what}.`,
+        `${p.place} ko ${p.other} se jawab nahi mila, isliye nateeja pata nahi: ${p.what}.`,
       breaker: {
         open: (p) => `Circuit breaker open: ${p.place} ${p.other} wali har request mana karta hai.`,
         'half-open': (p) =>
@@ -136,94 +139,96 @@ const written = (it: KeptHi): FeedWords => ({
       },
     },
     coordinated: {
-      read: (p) => `${p.place} ${p.others} se poochta hai ki unke paas kya hai: ${p.what}.`,
-      readAlone: (p) => `${p.place} sirf apni copy dekhta hai: ${p.what}.`,
-      write: (p) => `${p.place} ${p.others} ko bhejta hai: ${p.what}.`,
-      writeAlone: (p) => `${p.place} khud rakhta hai, bhejne ko koi nahi pata: ${p.what}.`,
+      read: (p) => `Coordinator ${p.place} ${p.others} se unka version maangta hai: ${p.what}.`,
+      readAlone: (p) => `Coordinator ${p.place} sirf apna local version padhta hai: ${p.what}.`,
+      write: (p) => `Coordinator ${p.place} ${p.others} ko write bhejta hai: ${p.what}.`,
+      writeAlone: (p) =>
+        `Coordinator ${p.place} write sirf apne paas rakhta hai, kyunki koi aur replica chalu nahi dikhta: ${p.what}.`,
     },
     unavailable: (p) =>
-      `${p.place} ke hisaab se chalu copies: ${p.have}, chahiye: ${p.need}. Mana kiya: ${p.what}.`,
+      `Quorum nahi hai: ${p.place} ko ${p.need} chalu replicas chahiye, par ginti ${p.have} hai. Mana kiya: ${p.what}.`,
     acknowledged: {
-      others: (p) => `${p.place} ko zaroori jawab mil gaye (${p.others}): ${p.what}.`,
-      alone: (p) => `${p.place} ko kisi aur ki zaroorat nahi: ${p.what}.`,
+      others: (p) => `${p.place} ka quorum poora hua (${p.others}): ${p.what}.`,
+      alone: (p) => `${p.place} ko kisi aur replica ki zaroorat nahi: ${p.what}.`,
     },
-    'timed-out': (p) => `${p.place} ne intezaar chhod diya (mile jawab: ${p.answered}): ${p.what}.`,
-    'hint-stored': (p) => `${p.place} ${p.others} ke liye parchi rakhta hai: ${p.what}.`,
+    'timed-out': (p) =>
+      `${p.place} par quorum ke intezaar mein timeout hua (mile jawab: ${p.answered}): ${p.what}.`,
+    'hint-stored': (p) => `${p.place} ${p.others} ke liye hint rakhta hai: ${p.what}.`,
     'hint-handed-off': (p) =>
-      `${p.place} ${p.other} ko ${plural(p.notes, 'parchi', 'parchiyan')} saunpta hai.`,
+      `Hinted handoff: ${p.place} ${p.other} ko ${plural(p.notes, 'hint')} saunpta hai.`,
     'no-hint': (p) =>
-      `${p.place} ${p.others} ke liye parchi nahi rakhta, bahut der se offline: ${p.what}.`,
+      `${p.place} ${p.others} ke liye hint nahi rakhta, kyunki hint window beet chuki hai: ${p.what}.`,
     'read-repaired': (p) =>
-      `${p.place} ko purana number mila, toh ${p.others} ko naya bhejta hai: ${p.what}.`,
-    superseded: (p) =>
-      `${p.places}: ${p.kept} rakha, ${p.dropped} hataya. Ghadi ke hisaab se naya jeetta hai.`,
+      `Read repair: ${p.place} ko stale version mila, isliye ${p.others} ko naya version bhejta hai: ${p.what}.`,
+    superseded: (p) => `${p.places} par last write wins. Rakha: ${p.kept}. Hataya: ${p.dropped}.`,
     'anti-entropy-round': (p) =>
-      `${p.places} doosri copies se hisaab ${p.many ? 'milate hain' : 'milata hai'}.`,
+      `Anti-entropy: ${p.places} doosre replicas se Merkle tree ${p.many ? 'milate hain' : 'milata hai'}.`,
     'anti-entropy-found-difference': (p) =>
-      `${p.place} aur ${p.other} mein fark: ${plural(p.records, 'record')}. Dono hisaab mila lete hain.`,
-    suspected: (p) => `${p.place} ko ${p.others} se koi khabar nahi: band maan liya.`,
+      `Anti-entropy: ${p.place} aur ${p.other} ki ${plural(p.records, 'key')} mein fark hai. Dono ek doosre ko apne versions bhejte hain.`,
+    suspected: (p) =>
+      `${p.place} ko ${p.others} se heartbeat nahi mila, isliye unko band maan liya.`,
     'alive-again': (p) => `${p.place} ko ${p.others} se phir khabar mili.`,
-    cut: (p) => `Kati: ${p.cables}.`,
-    healed: (p) => `Repair hui: ${p.cables}.`,
-    switched: (p) => `Rule badla: “${p.rule}”.`,
+    cut: (p) => `Cable kati: ${p.cables}.`,
+    healed: (p) => `Cable repair hui: ${p.cables}.`,
+    switched: (p) => `Mode badalkar ${p.rule} hua.`,
     died: {
-      cut: (p) => `${p.message}: cut par khatam, ${p.cables}.`,
+      cut: (p) => `${p.message}: kati cable par gum (${p.cables}).`,
       loss: (p) => `${p.message}: raaste mein gum.`,
       resent: (p) => `${p.message}: raaste mein gum, dobara bhejna hoga.`,
       down: (p) => `${p.message}: ${p.other} band mila.`,
-      overload: (p) => `${p.message}: ${p.other} ne lautaya, line bahut lambi thi.`,
-      block: (p) => `${p.message}: ek-tarfa rok par khatam.`,
-      switch: (p) => `${p.message}: pahunchne mein der hui, rule badal chuka tha.`,
+      overload: (p) => `${p.message}: ${p.other} ne mana kiya, kyunki queue bhari thi.`,
+      block: (p) => `${p.message}: ek-tarfa partition mein gum.`,
+      switch: (p) => `${p.message}: pahunchne mein der hui, mode badal chuka tha.`,
     },
     touched: {
-      drop: (p) => `${p.message}: aapke tap se gum.`,
-      double: (p) => `${p.message}: aapke tap se do baar.`,
-      hold: (p) => `${p.message}: aapke tap se rok.`,
+      drop: (p) => `${p.message}: intervention se drop kiya gaya.`,
+      double: (p) => `${p.message}: intervention se do baar bheja gaya.`,
+      hold: (p) => `${p.message}: intervention se roka gaya.`,
       release: (p) => `${p.message}: rok hati.`,
     },
     messages: {
       request: (p) => `Request, ${p.what}`,
-      copy: (p) => `Copy, ${p.what}`,
-      vote: (p) => `“Kaun sun raha hai?” ka sawaal, ${p.what}`,
+      copy: (p) => `Replication, ${p.what}`,
+      vote: (p) => `Probe, ${p.what}`,
       answer: (p) => `Jawab, ${p.what}`,
       beat: (p) => `Heartbeat, ${p.what}`,
       repair: (p) => `Repair, ${p.what}`,
     },
     background: {
       request: 'Ek request',
-      copy: 'Ek copy',
-      vote: 'Vote ki maang',
+      copy: 'Replication ka message',
+      vote: 'Vote ki request',
       answer: 'Ek jawab',
       beat: 'Ek heartbeat',
       repair: 'Repair ka message',
     },
     crashed: (p) =>
       p.lost === 0
-        ? `${p.place} crash hua. Memory gayi, disk bachi hai.`
-        : `${p.place} crash hua. Jo naye records disk tak nahi pahunche: ${count(p.lost)}.`,
-    restarted: (p) => `${p.place} phir chalu hua, disk par jo bacha usse.`,
+        ? `${p.place} crash hua. Memory mit gayi, disk bachi hai.`
+        : `${p.place} fsync se pehle crash hua. Jo naye records disk tak nahi pahunche: ${count(p.lost)}.`,
+    restarted: (p) => `${p.place} restart hua; data disk se recover hua.`,
     invoked: {
       pay: (p) =>
         `${p.name} ki request, ${p.place} par: ${it === money ? `${it.sum(p.amount)} pay` : it.deed('pay', p.amount)}.`,
       check: (p) =>
-        `${p.name} ka sawaal, ${p.place} par: ${it === money ? 'balance kitna' : 'abhi kya hai'}?`,
+        `${p.name} ka read, ${p.place} par: ${it === money ? 'balance kitna' : 'abhi kya'} hai?`,
       add: (p) =>
         `${p.name} ki request, ${p.place} par: ${it === money ? `${it.sum(p.amount)} deposit` : it.deed('add', p.amount)}.`,
       write: (p) =>
         `${p.name} ki request, ${p.place} par: ${it === money ? `${it.sum(p.amount)} write` : it.deed('write', p.amount)}.`,
-      crowdPays: (p) => `${it.people} ki requests, ${p.place} par: ${it.one}.`,
+      crowdPays: (p) => `Clients ki requests, ${p.place} par: ${it.one}.`,
       crowdChecks: (p) =>
-        `${it.people} ka sawaal, ${p.place} par: ${it === money ? 'balance kitna' : 'abhi kya hai'}?`,
+        `Clients ka read, ${p.place} par: ${it === money ? 'balance kitna' : 'abhi kya'} hai?`,
     },
     answered: {
       told: (p) => `${p.name} ko bataya gaya: ${p.told}.`,
-      nothing: (p) => `${p.name} ko time par jawab nahi mila: hua ya nahi, pata nahi.`,
-      crowd: (p) => `${p.place} ke ${it.people.toLowerCase()} ko bataya gaya: ${p.told}.`,
-      crowdNothing: (p) => `${p.place} ke ${it.people.toLowerCase()} ko time par jawab nahi mila.`,
+      nothing: (p) => `${p.name} ki request timeout hui: kaam hua ya nahi, pata nahi.`,
+      crowd: (p) => `${p.place} ke clients ko bataya gaya: ${p.told}.`,
+      crowdNothing: (p) => `${p.place} ke clients ki requests timeout hui.`,
     },
     'write-lost': (p) =>
-      `${p.name} ka ${it === money ? `${it.sum(p.amount)} ka payment` : it.deed('pay', p.amount)} confirm hua tha, ab kisi copy ko yaad nahi. ${p.cause}`,
-    reunited: 'Sab copies phir ek jaisi.',
+      `Lost write: ${p.name} ka ${it === money ? `${it.sum(p.amount)} ka payment` : it.deed('pay', p.amount)} confirm hua tha, par ab kisi replica ke paas nahi hai. ${p.cause}`,
+    reunited: 'Saare replicas converge ho gaye.',
   },
 });
 

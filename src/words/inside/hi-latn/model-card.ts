@@ -3,48 +3,47 @@ import { count } from '../../format.ts';
 import type { ModelCardWords } from '../en/model-card.ts';
 
 export const modelCard: ModelCardWords = {
-  title: 'Yeh kitna asli hai?',
-  lead: 'Har copy is page mein khud protocol chalati hai, ek-ek message. Neeche kuch bhi recording nahi, aur jo run mein nahi hua woh dikhaya nahi jaata.',
+  title: 'Model aur uski limits',
+  lead: 'Har replica isi page mein khud protocol chalata hai, ek-ek message karke. Neeche kuch bhi recording nahi hai, aur jo run mein nahi hua woh dikhaya nahi jaata.',
   scenario: 'Scenario',
-  service: (p) => `Service “${p.id}”: ${p.protocol}, ${count(p.copies)} machines`,
-  executed: 'Yeh chalta hai',
-  follows: 'Kiske rules',
+  service: (p) => `Service “${p.id}”: ${p.protocol}, ${count(p.copies)} replicas`,
+  executed: 'Kya implement kiya hai',
+  follows: 'Sources',
   leftOut: 'Kya chhoda ya saral kiya',
-  timeOuts: 'Abhi ke time-outs aur settings',
+  timeOuts: 'Abhi ke timeouts aur settings',
   setting: 'Setting',
   now: 'Abhi',
   raft: {
     follows:
-      'Ongaro aur Ousterhout, “In Search of an Understandable Consensus Algorithm” (2014), § se; jo paper nahi batata uske liye Ongaro ki dissertation (2014).',
+      'Ongaro aur Ousterhout, “In Search of an Understandable Consensus Algorithm” (2014); § isi paper ke sections hain. Jo paper nahi batata, woh Ongaro ki dissertation (2014) se liya hai.',
     executed: {
       elections:
-        'Majority se election, random time-outs (§5.2), vote sirf usko jiske logs peeche nahi (§5.4.1)',
+        'Majority se leader election, random election timeouts ke saath (§5.2); vote sirf us candidate ko milta hai jiska Raft log peeche nahi hai (§5.4.1)',
       preVote: 'PreVote: jeetne ki ummeed ke bina koi term nahi badhata (dissertation 9.6)',
       checkQuorum: 'CheckQuorum: majority na sunne wala leader hat jaata hai (dissertation 6.2)',
-      log: 'Logs ki copies aur alag logs ka repair (§5.3); ginti se sirf apne term ki entry commit hoti hai (§5.4.2)',
+      log: 'Raft log ka replication aur conflict wali entries ka repair (§5.3); replicas ginkar leader sirf apne term ki entries commit karta hai (§5.4.2)',
       reads: {
         'read-index':
           'Linearizable read, ReadIndex se: har jawab se pehle heartbeat ka ek round (dissertation 6.4)',
         lease:
-          'Linearizable read, lease se: jawab se pehle koi round nahi, jab tak koi ghadi tay limit se zyada nahi bhatakti (dissertation 6.4.1)',
+          'Linearizable read, leader lease se: jab tak clock drift limit mein hai, jawab se pehle koi round nahi lagta (dissertation 6.4.1)',
         follower:
-          'Linearizable read, har copy se: leader pakka karta hai ki copy kahan tak honi chahiye (dissertation 6.4)',
+          'Linearizable follower read: leader batata hai ki follower ko kis index tak apply karna zaroori hai (dissertation 6.4)',
         local:
-          'Local read: har replica kisi se pooche bina turant jawab deti hai, isliye read purana ho sakta hai (etcd ke serializable reads)',
+          'Local read: har replica kisi se pooche bina turant jawab deta hai, isliye read stale ho sakta hai (etcd ke serializable reads)',
       },
       sessions:
-        'Har operation zyada se zyada ek baar: har client ka jawab yaad rehta hai (§8, dissertation 6.3)',
+        'Client sessions: har operation zyada se zyada ek baar apply hota hai, kyunki har client ka jawab yaad rakha jaata hai (§8, dissertation 6.3)',
       snapshots: (p) =>
-        `Snapshot: ${count(p.after)} entries ke baad logs ke purane aadhe hisse ki jagah uska nateeja rehta hai (§7)`,
+        `Compaction: ${count(p.after)} entries ke baad Raft log ke purane aadhe hisse ki jagah snapshot le leta hai (§7)`,
       membership: {
         joint:
-          'Kaun tay kare, yeh badal sakta hai: beech mein purane aur naye milkar tay karte hain (§6)',
-        'single-server':
-          'Kaun tay kare, yeh badal sakta hai, ek baar mein ek copy (dissertation 4.1)',
+          'Joint consensus se membership change: beech mein purane aur naye members milkar tay karte hain (§6)',
+        'single-server': 'Membership change, ek baar mein ek server (dissertation 4.1)',
       },
-      disk: 'Term, vote aur logs disk par pehle, un par tika message baad mein (Figure 2); leader ki disk aur baakiyon ki disk ek saath likhti hain (dissertation 10.2.1)',
+      disk: 'Term, vote aur Raft log pehle disk par likhe jaate hain, un par tika message baad mein jaata hai (Figure 2); leader aur followers disk par ek saath likhte hain (dissertation 10.2.1)',
       gather:
-        'Leader ke bina copy pehle sabse poochti hai, taaki mana karte time bata sake ki kitni copies tak pahunch hai',
+        'Jis replica ka leader nahi hai, woh mana karne se pehle baaki sabko probe karta hai, taaki bata sake ki kitne replicas tak pahunch hai',
     },
     leftOut: {
       sessions:
@@ -56,83 +55,88 @@ export const modelCard: ModelCardWords = {
       checkQuorum: 'Is scenario mein CheckQuorum band hai',
     },
     settings: {
-      election: 'Election time-out, har baar naya',
-      heartbeat: 'Leader ka heartbeat, har',
-      gather: 'Mana karne se pehle poochna',
+      election: 'Election timeout, har baar random',
+      heartbeat: 'Leader ka heartbeat interval',
+      gather: 'Mana karne se pehle probe',
       preVote: 'PreVote',
       checkQuorum: 'CheckQuorum',
     },
   },
   dynamo: {
     follows:
-      'DeCandia et al., “Dynamo: Amazon’s Highly Available Key-value Store” (SOSP 2007), § se; levels ONE se ALL, LOCAL aur EACH, jaise Apache Cassandra batata hai.',
+      'DeCandia et al., “Dynamo: Amazon’s Highly Available Key-value Store” (SOSP 2007); § isi paper ke sections hain. Consistency levels ONE se ALL, LOCAL aur EACH Apache Cassandra jaise hain.',
     executed: {
-      ring: 'Consistent hashing, virtual nodes aur har record ki preference list (§4.2, §4.3)',
+      ring: 'Consistent hashing, virtual nodes aur har key ki preference list (§4.2, §4.3)',
       coordinator: {
-        any: 'Koi bhi copy coordinator: chune hue levels par read aur write (§4.5, Cassandra)',
+        any: 'Koi bhi replica coordinator ban sakta hai: woh chune hue consistency levels par read aur write karta hai (§4.5, Cassandra)',
         member:
-          'Jis copy ke paas record hai, wahi coordinator; baaki copies request aage bhej deti hain (§4.5)',
+          'Coordinator usi key ka koi replica hota hai; baaki nodes request usko bhej dete hain (§4.5)',
       },
       nearest:
-        'Read mein sabse nazdeeki copies se poocha jaata hai; doori heartbeats se naapi jaati hai (Cassandra ka dynamic snitch)',
+        'Read sabse nazdeeki replicas ko jaata hai; doori heartbeats se naapi jaati hai (Cassandra ka dynamic snitch)',
       quorum: {
-        strict: 'Strict quorum: sirf record ki apni copies gini jaati hain',
-        sloppy: 'Sloppy quorum: list ki pehli chalu copies gini jaati hain, backup bhi (§4.6)',
+        strict: 'Strict quorum: sirf key ke apne N replicas gine jaate hain',
+        sloppy:
+          'Sloppy quorum: preference list ke pehle N chalu nodes gine jaate hain, backup replicas bhi (§4.6)',
       },
       hints:
-        'Hinted handoff: offline copies ki parchiyan, khabar milte hi saunp di jaati hain (§4.6)',
+        'Hinted handoff: offline replica ke writes hint ke roop mein rakhe jaate hain, aur uske lautte hi saunp diye jaate hain (§4.6)',
       repair: {
-        async: 'Read repair jawab ke baad: jisne purana diya, usko naya bheja jaata hai',
-        blocking: 'Read repair jawab se pehle: jisne purana diya, usko pehle naya milna chahiye',
+        async:
+          'Jawab ke baad read repair: jis replica ne stale version diya, usko naya bheja jaata hai',
+        blocking:
+          'Blocking read repair: jis replica ne stale version diya, usko jawab se pehle naya milna chahiye',
       },
       merkle:
-        'Anti-entropy: copies Merkle tree milati hain aur alag records badal leti hain (§4.7)',
-      detector: 'Kaun chalu hai, har copy khud tay karti hai (§4.8.3)',
-      lww: 'Last writer wins, ghadi ke hisaab se, jaise Cassandra mein; haarne wala hat jaata hai',
+        'Anti-entropy: replicas baari-baari Merkle tree milate hain, aur jo alag hai woh ek doosre ko bhejte hain (§4.7)',
+      detector: 'Failure detection: kaun chalu hai, yeh har replica khud tay karta hai (§4.8.3)',
+      lww: 'Last write wins (LWW), Cassandra ki tarah: sabse naya timestamp jeetta hai, doosra write hata diya jaata hai',
       stamp: {
         bareClock:
-          'Coordinator apni ghadi ka time waise hi lagata hai: ghadi peeche ho, toh write pehle se likhe hue se bhi haar jaata hai',
+          'Coordinator sirf apni ghadi se timestamp lagata hai: agar ghadi peeche ho, toh write pehle se rakhe version se bhi haar jaata hai',
         coordinator:
-          'Jo copy write leti hai, wahi us par time lagati hai: apni ghadi se, aur record ke baare mein jo jaanti hai usse baad ka. Ghadi galat ho, tab bhi dekhi hui cheez badal jaati hai; par yeh write doosri copy ke baad wale write se jeet sakta hai, ya pehle wale se haar sakta hai',
+          'Coordinator apni ghadi se timestamp lagata hai, par key ke har jaane hue version se baad ka. Clock skew ho, tab bhi write un versions ki jagah le leta hai; par woh doosre replica ke baad wale write se jeet sakta hai, ya pehle wale se haar sakta hai',
         client:
-          'Client apni ghadi ka time waise hi lagata hai: ghadi peeche ho, toh pehle se likhe hue se bhi haar jaata hai',
+          'Client sirf apni ghadi se timestamp lagata hai: agar ghadi peeche ho, toh write pehle se rakhe version se bhi haar jaata hai',
       },
     },
     leftOut: {
-      siblings: 'Siblings aur client ko dikhte vector clock (§4.4): unki jagah last writer wins',
+      siblings:
+        'Client ko siblings aur vector clock lautana (§4.4): unki jagah last write wins hai',
       deletes: 'Delete ke nishaan (tombstones) hatana: woh hamesha rehte hain',
       gossip: 'Gossip aur members badalna (§4.8): unki jagah har jodi mein heartbeat',
-      merkle: 'Tree mein 64 patte, zaroorat par bante hain, hamesha up to date nahi rehte',
+      merkle:
+        'Merkle tree mein 64 leaves hain; woh zaroorat par banta hai, lagataar update nahi hota',
       retries:
-        'Copy client ke aakhri 16 writes yaad rakhti hai, retry ko wahi jawab mile; asli store nahi rakhte',
-      cas: 'Update ek coordinator par padhta, tay karta, likhta hai; yeh atomic nahi, ek saath aaye do updates dono ho sakte hain',
+        'Replica client ke aakhri 16 writes yaad rakhta hai, taaki retry idempotent rahe; asli stores aisa nahi karte',
+      cas: 'Update ek coordinator par read-modify-write hai; yeh atomic nahi hai, isliye ek saath aaye do updates dono safal ho sakte hain',
     },
     leftOutWhen: {
       hints: 'Is scenario mein hinted handoff band hai',
       repair: 'Is scenario mein read repair band hai',
       antiEntropy: 'Is scenario mein anti-entropy band hai',
       clientClock:
-        'Client ki apni ghadi yahan nahi hai: woh wahi dikhati hai jo uski copy ki ghadi',
+        'Yahan client ki apni ghadi nahi hai: woh apne replica ki ghadi se time leta hai',
     },
     settings: {
-      n: 'Har record ki copies',
-      read: 'Read kitni copies se poochta hai',
-      write: 'Write kitni copies ka wait karta hai',
+      n: 'N, har key ke replicas',
+      read: 'R, read quorum',
+      write: 'W, write quorum',
       quorum: 'Quorum',
       quorums: { strict: 'strict', sloppy: 'sloppy' },
       repair: 'Read repair',
       repairs: { off: 'band', async: 'jawab ke baad', blocking: 'jawab se pehle' },
-      readTimeout: 'Coordinator read ka kitna wait kare',
-      writeTimeout: 'Coordinator write ka kitna wait kare',
-      speculative: 'Jawab mein der ho, toh itni der baad ek aur copy se poochna',
-      share: (p) => `haal ke ${p.share} % jawabon se zyada der`,
-      heartbeat: 'Har jodi mein heartbeat, har',
-      suspectAfter: 'Itni chuppi ke baad band maana',
+      readTimeout: 'Coordinator ka read timeout',
+      writeTimeout: 'Coordinator ka write timeout',
+      speculative: 'Slow read ka speculative retry kab',
+      share: (p) => `haal ke reads ki p${p.share} latency ke baad`,
+      heartbeat: 'Har jodi ke beech heartbeat interval',
+      suspectAfter: 'Failure detector ka timeout',
       hints: 'Hinted handoff',
-      hintInterval: 'Parchi phir bhejne ki koshish, har',
-      hintWindow: 'Isse der tak offline copy ke liye nayi parchi nahi',
-      antiEntropy: 'Tree milana, lagbhag har',
-      stamp: 'Write par kiski ghadi',
+      hintInterval: 'Hint dobara bhejne ka interval',
+      hintWindow: 'Hint window: isse zyada der offline rahe replica ke liye naye hints nahi bante',
+      antiEntropy: 'Anti-entropy ka interval, lagbhag',
+      stamp: 'Write par kiski ghadi ka timestamp',
       stamps: { coordinator: 'coordinator ki', client: 'client ki' },
     },
   },
@@ -144,10 +148,10 @@ export const modelCard: ModelCardWords = {
     queues: 'Cable par messages ki queue, aur dohre messages',
     streams:
       'TCP ki windows: cable par jo khota hai, dobara bheja jaata hai, aur peeche wale messages uska wait karte hain',
-    datagrams: 'TCP: cable par jo khota hai, gaya, kyunki scenario aisa kehta hai',
-    processor: 'Sochne ka time, jab tak scenario na de: tab line ki limit hoti hai',
-    disk: 'Disk: likhne mein time nahi lagta, kyunki is scenario mein koi slow disk nahi',
-    clocks: 'Sab ghadiyan sahi time dikhati hain, jab tak host ka offset na ho',
+    datagrams: 'TCP: is scenario mein khoya hua message dobara nahi bheja jaata',
+    processor: 'Service time, jab tak scenario na de; agar de, toh queues ki limit hoti hai',
+    disk: 'Disk latency: fsync mein time nahi lagta, kyunki is scenario mein koi slow disk nahi hai',
+    clocks: 'Clock skew: sab ghadiyan sahi time dikhati hain, jab tak host ka offset na ho',
     cables: 'Cables sadak aur rail ke saath hain; yeh asli cable maps nahi',
   },
   delays: 'Har delay kahan se aaya',
@@ -155,7 +159,7 @@ export const modelCard: ModelCardWords = {
   amount: 'Kitna',
   source: 'Kahan se',
   sources: {
-    episode: 'CAP ka ek podcast',
+    episode: 'maana hua',
     modelled: 'hamara model',
     scenario: 'scenario mein likha',
     measured: 'is run mein naapa',
@@ -165,11 +169,11 @@ export const modelCard: ModelCardWords = {
     cables: 'Ek cable',
     access: 'Phone se data centre, ek taraf',
     detection: 'Routing ko cut ya repair pata chalne tak',
-    disk: 'Disk sync',
-    deadline: 'Client jawab ka kitna wait kare',
-    loss: 'Toofan mein khoye messages, zyada se zyada',
-    paid: 'Ab tak ke payments, median',
-    checked: 'Ab tak ke checks, median',
+    disk: 'Disk fsync',
+    deadline: 'Client ka timeout',
+    loss: 'Random message loss, zyada se zyada',
+    paid: 'Ab tak ki write latency, p50',
+    checked: 'Ab tak ki read latency, p50',
   },
   none: 'koi nahi',
   notYet: 'abhi koi jawab nahi',

@@ -2,9 +2,9 @@
 import type { lostCause as english } from './en.ts';
 
 export const lostCause: typeof english = {
-  'concurrent-lww': 'Ghadi ke hisaab se naya jeetta hai, doosra hat jaata hai.',
-  skew: 'Jiski ghadi aage thi, woh jeet gaya.',
-  'log-truncation': 'Naye leader ke logs ne isko badal diya.',
-  'mode-switch': 'Cut ke beech rule badal diya gaya.',
-  crash: 'Sirf ek copy ko pata tha, aur woh crash ho gayi.',
+  'concurrent-lww': 'Last write wins (LWW): purane timestamp wala write hata diya jaata hai.',
+  skew: 'Clock skew: jis write ki ghadi aage thi, woh jeet gaya.',
+  'log-truncation': 'Naye leader ne iski log entry overwrite kar di.',
+  'mode-switch': 'Mode tab badla gaya jab replicas ka data alag-alag tha.',
+  crash: 'Yeh sirf ek replica ke paas tha, aur woh crash ho gaya.',
 };

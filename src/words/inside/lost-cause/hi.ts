@@ -2,9 +2,9 @@
 import type { lostCause as english } from './en.ts';
 
 export const lostCause: typeof english = {
-  'concurrent-lww': 'घड़ी के हिसाब से नया जीतता है, दूसरा हट जाता है।',
-  skew: 'जिसकी घड़ी आगे थी, वह जीत गया।',
-  'log-truncation': 'नए लीडर के लॉग ने इसे बदल दिया।',
-  'mode-switch': 'कट के बीच नियम बदल दिया गया।',
-  crash: 'सिर्फ़ एक कॉपी को पता था, और वह क्रैश हो गई।',
+  'concurrent-lww': 'Last write wins (LWW): पुराने timestamp वाला write हटा दिया जाता है।',
+  skew: 'Clock skew: जिस write की घड़ी आगे थी, वह जीत गया।',
+  'log-truncation': 'नए leader ने इसकी log entry हटाकर अपनी लिख दी।',
+  'mode-switch': 'Mode तब बदला गया जब replica का डेटा अलग-अलग था।',
+  crash: 'यह सिर्फ़ एक replica के पास था, और वह क्रैश हो गया।',
 };
