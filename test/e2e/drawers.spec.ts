@@ -63,7 +63,7 @@ test('keys alone open the numbers, read a chart and its table, and come back to 
   await page.keyboard.press('Home');
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('ArrowRight');
-  await expect(moment).toHaveAttribute('aria-valuetext', /^2–3 s, .*, cut$/);
+  await expect(moment).toHaveAttribute('aria-valuetext', /^2–3 s, .*, partition$/);
   const chart = dialog(page).getByRole('figure', { name: meters.charts.messages });
   const twin = chart.getByRole('button', { name: meters.charts.table });
   await twin.focus();
@@ -111,7 +111,7 @@ test('a phone whose promise was broken is marked; the mark leads to the evidence
   await withAxe(page);
   expect(await findings(page)).toEqual([]);
   await mark.click();
-  const promises = dialog(page).getByRole('region', { name: meters.sessions });
+  const promises = dialog(page).getByRole('region', { name: meters.sessionsTerm });
   await expect(promises).toBeInViewport();
   await promises
     .getByRole('table', { name: words.people.asha })

@@ -43,14 +43,14 @@ test('the feed tells the run; a line leads to its moment and back, and the run s
   await openFromMore(page, 'feed');
   await expect(lines(page).filter({ hasText: '₹700 was paid from ₹500.' })).toHaveCount(1);
   await expect(lines(page).filter({ hasText: 'Asha’s ₹400 was confirmed' })).toHaveCount(1);
-  await expect(lines(page).filter({ hasText: 'All copies agree again.' })).toHaveCount(1);
+  await expect(lines(page).filter({ hasText: 'All replicas have converged.' })).toHaveCount(1);
   await lines(page).filter({ hasText: '₹700 was paid' }).getByRole('button').click();
-  await expect(lines(page).filter({ hasText: 'All copies agree again.' })).toHaveCount(0);
+  await expect(lines(page).filter({ hasText: 'All replicas have converged.' })).toHaveCount(0);
   await expect(lines(page).first()).toContainText('₹700 was paid from ₹500.');
   await dialog(page)
     .getByRole('button', { name: /^Back to/ })
     .click();
-  await expect(lines(page).filter({ hasText: 'All copies agree again.' })).toHaveCount(1);
+  await expect(lines(page).filter({ hasText: 'All replicas have converged.' })).toHaveCount(1);
   await dialog(page).getByRole('button', { name: words.buttons.close }).click();
   const after = await shared(page);
   expect(after.link.run.interventions).toEqual(before.link.run.interventions);
@@ -67,7 +67,7 @@ test('the feed is filtered by kind and place, and grows while a hand cuts the ma
   await expect(lines(page).filter({ hasText: /^[\d.]+\s*s.*Cut: the Mahim causeway/ })).toHaveCount(
     1,
   );
-  await expect(lines(page).filter({ hasText: 'died at the cut' }).first()).toBeVisible();
+  await expect(lines(page).filter({ hasText: 'was lost at a cut cable' }).first()).toBeVisible();
   await dialog(page).getByRole('button', { name: inside.feed.kinds.votes, exact: true }).click();
   await expect(lines(page).filter({ hasText: 'Cut: ' })).toHaveCount(0);
   await dialog(page).getByRole('combobox').selectOption('worli');
@@ -89,13 +89,13 @@ test('a sign is looked into by tap and by key; open, signs choose the copy @touc
   const sign = (host: string): Locator => page.locator(`.map-sign[data-host=${host}]`);
   await sign('andheri').locator('.map-board').click();
   await page.getByRole('button', { name: words.inside.look }).click();
-  await expect(dialog(page)).toHaveAccessibleName('Inside Andheri');
+  await expect(dialog(page)).toHaveAccessibleName('Replica inspector: Andheri');
   const logs = dialog(page).getByRole('table', { name: inside.inspector.logs });
   await expect(logs.getByRole('row', { name: /^Worli/ })).toContainText(
     inside.inspector.states.missing,
   );
   await sign('bkc').locator('.map-board').click();
-  await expect(dialog(page)).toHaveAccessibleName('Inside BKC');
+  await expect(dialog(page)).toHaveAccessibleName('Replica inspector: BKC');
   await dialog(page).getByRole('button', { name: words.buttons.close }).click();
   await expect(dialog(page)).toHaveCount(0);
   if (isMobile) return;
@@ -103,7 +103,7 @@ test('a sign is looked into by tap and by key; open, signs choose the copy @touc
   await page.keyboard.press('Enter');
   await expect(page.getByRole('button', { name: words.inside.look })).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(dialog(page)).toHaveAccessibleName('Inside Worli');
+  await expect(dialog(page)).toHaveAccessibleName('Replica inspector: Worli');
   await page.keyboard.press('Escape');
   await expect(dialog(page)).toHaveCount(0);
   await expect(sign('worli')).toBeFocused();

@@ -45,12 +45,12 @@ test('More scrolls only downwards on the smallest phone, and its last row can be
   await expect(menu.getByRole('button').last()).toBeInViewport({ ratio: 1 });
 });
 
-test('who told whom, opened from See why, begins at its top and leads back there @touch @prove', async ({
+test('the space-time diagram, opened from See why, begins at its top and leads back there @touch @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), 6_000_000);
   await page.getByRole('button', { name: 'See why' }).first().click();
-  await page.getByRole('button', { name: /^Who told whom/ }).click();
+  await page.getByRole('button', { name: /^Space-time diagram/ }).click();
   const panel = page.getByRole('dialog');
   // What it was opened for is chosen, and told below the picture.
   await expect(panel.locator('.st-told .panel-lead')).not.toBeEmpty();

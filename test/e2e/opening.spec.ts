@@ -141,7 +141,7 @@ test('hop by hop each press leads to something that is said', async ({ page }) =
     await on.button(visit, en.buttons.next).click();
     await expect.poll(said).not.toBe(before);
   }
-  expect(all.join(' ')).toContain('BKC writes Asha’s payment of ₹100 into its log');
+  expect(all.join(' ')).toContain('BKC appends Asha’s payment of ₹100 as log entry');
   // Every message of two operations would be twice as many.
   expect(all.length).toBeLessThan(13);
 });

@@ -12,7 +12,7 @@ import { expect, test } from './steps/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-const dialog = (page: Page): Locator => page.getByRole('dialog', { name: feed.title });
+const dialog = (page: Page): Locator => page.getByRole('dialog', { name: says.title });
 const press = (page: Page, name: string): Promise<void> =>
   dialog(page).getByRole('button', { name, exact: true }).click();
 
@@ -22,7 +22,10 @@ test('a message tells why it was sent, leads to its moment, and leaves as a trac
   await openRun(page, runOf('ap'), 6_000_000);
   await openMenu({ page });
   await rowOf({ page }, rows.feed.label.en.title).click();
-  await press(page, feed.views['space-time']);
+  await page
+    .getByRole('dialog', { name: feed.title })
+    .getByRole('button', { name: feed.views['space-time'] })
+    .click();
   const steps = dialog(page).getByRole('slider', { name: says.label });
   await expect(steps).toHaveAttribute('aria-valuetext', /^\d+ marks/);
   await withAxe(page);
@@ -49,7 +52,7 @@ test('a message tells why it was sent, leads to its moment, and leaves as a trac
     .last()
     .getByRole('button')
     .click();
-  await expect(dialog(page)).toContainText(/a hand pressed a button on (Asha|Ravi)’s phone/);
+  await expect(dialog(page)).toContainText(/somebody pressed a button on (Asha|Ravi)’s phone/);
   expect(await findings(page)).toEqual([]);
   await press(page, says.go);
   await press(page, says.whole);

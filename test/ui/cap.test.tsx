@@ -118,7 +118,7 @@ describe('where somebody wants to know why', () => {
     fireEvent.click(within(phone).getByRole('button', { name: 'Pending: See why' }));
     const behind = await screen.findByRole('dialog', { name: 'The operations behind it' }, SOON);
     await within(behind).findByText(
-      'It had gone out to other copies before Nariman Point noticed that the leader was lost, so Nariman Point cannot say how it ended.',
+      'It had gone out to other replicas before Nariman Point noticed that the leader was lost, so Nariman Point cannot say how it ended.',
       {},
       SOON,
     );

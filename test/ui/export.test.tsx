@@ -82,7 +82,7 @@ it('the totals are the numbers that the page prints', async () => {
     const { answered, closed } = house.state().slice.meters.byPlace[place]!;
     if (closed > 0) expect(ratio(`answered.${id}`)).toBe(`${answered}/${closed}`);
   }
-  const latency = within(drawer).getByRole('table', { name: 'How long an answer took' });
+  const latency = within(drawer).getByRole('table', { name: 'Latency' });
   for (const [i, kind] of ['read', 'write'].entries()) {
     const row = within(latency).getAllByRole('row')[i + 1]!;
     const [, many, ...times] = [...row.children].map((cell) => cell.textContent);

@@ -62,7 +62,7 @@ describe('the feed', () => {
     expect(at('Ravi is told: Paid, ₹300 left.')).toBeGreaterThanOrEqual(0);
     expect(at('Nariman Point refuses Asha’s payment of ₹400')).toBeGreaterThan(at('Ravi is told'));
     expect(at('Cut: the Mahim causeway cable')).toBeGreaterThan(at('Nariman Point refuses'));
-    expect(at('leads, with 3 of 5 votes')).toBeGreaterThan(at('Cut: '));
+    expect(at('is elected leader with 3 of 5 votes')).toBeGreaterThan(at('Cut: '));
     for (const line of told) expect(line).toMatch(/^\d+\.\d{3}\u00a0s/);
   });
 
@@ -94,7 +94,7 @@ describe('the feed', () => {
     crisis(house);
     const panel = await open(house, /^Event log/, 'Event log');
     const all = lines(panel).length;
-    const votes = within(panel).getByRole('button', { name: 'Votes' });
+    const votes = within(panel).getByRole('button', { name: 'Elections' });
     fireEvent.click(votes);
     expect(votes).toHaveAttribute('aria-pressed', 'true');
     expect(lines(panel).every((line) => /vote|leads|leader/.test(line))).toBe(true);
@@ -153,7 +153,7 @@ describe('the feed', () => {
     const panel = await screen.findByRole('dialog', {}, SOON);
     house.settle();
     expect(lines(panel).length).toBeGreaterThan(10);
-    for (const line of lines(panel)) expect(line).not.toMatch(/undefined| died | votes for /);
+    for (const line of lines(panel)) expect(line).not.toMatch(/undefined| was lost | votes for /);
   });
 });
 
@@ -161,7 +161,7 @@ describe('the inspector', () => {
   it('shows role, term and all logs side by side: the south lacks what the north committed', async () => {
     const house = await openHouse({ free: true });
     crisis(house);
-    const panel = await open(house, /Replica inspector/, /^Inside/);
+    const panel = await open(house, /Replica inspector/, /^Replica inspector: /);
     fireEvent.click(within(panel).getByRole('button', { name: 'Nariman Point' }));
     house.settle();
     const logs = within(panel).getByRole('table', { name: 'All logs, side by side' });
@@ -171,10 +171,8 @@ describe('the inspector', () => {
         .at(-1)?.textContent ?? '';
     expect(last('Nariman Point')).toBe('missing');
     expect(last('Andheri')).toContain('Ravi’s payment of ₹300, committed');
-    const state = within(panel).getByRole('table', { name: 'What it knows' });
-    expect(within(state).getByRole('row', { name: /^Leader it knows/ })).toHaveTextContent(
-      'nobody',
-    );
+    const state = within(panel).getByRole('table', { name: 'Raft state' });
+    expect(within(state).getByRole('row', { name: /^Known leader/ })).toHaveTextContent('nobody');
   });
 
   it('shows versions, notes, beliefs and Merkle roots of Dynamo', async () => {
@@ -183,12 +181,12 @@ describe('the inspector', () => {
     fireEvent.click(screen.getByRole('radio', { name: /^AP/ }));
     house.until(({ mode, rewinding }) => mode === 'ap' && !rewinding);
     crisis(house);
-    const panel = await open(house, /Replica inspector/, /^Inside Nariman Point/);
-    const versions = within(panel).getByRole('table', { name: 'Versions it keeps' });
+    const panel = await open(house, /Replica inspector/, /^Replica inspector: Nariman Point/);
+    const versions = within(panel).getByRole('table', { name: 'Stored versions' });
     expect(versions).toHaveTextContent('wallet₹200Asha’s payment of ₹400');
-    const notes = within(panel).getByRole('table', { name: 'Notes kept for absent copies' });
+    const notes = within(panel).getByRole('table', { name: 'Hints for unreachable replicas' });
     expect(within(notes).getAllByRole('row')).toHaveLength(4);
-    const others = within(panel).getByRole('table', { name: /Does it hold the same/ });
+    const others = within(panel).getByRole('table', { name: /Is it in sync/ });
     expect(within(others).getByRole('row', { name: /^Worli/ })).toHaveTextContent('alivethe same');
     expect(within(others).getByRole('row', { name: /^Andheri/ })).toHaveTextContent(
       'downdifferent',
@@ -198,13 +196,13 @@ describe('the inspector', () => {
   it('shows nothing of the past run once another rule runs', async () => {
     const house = await openHouse({ free: true });
     house.settle();
-    const panel = await open(house, /Replica inspector/, /^Inside/);
+    const panel = await open(house, /Replica inspector/, /^Replica inspector: /);
     expect(within(panel).getByRole('table', { name: /All logs/ })).toBeVisible();
     act(() => house.theatre.app.actions.setMode('ap'));
     house.until(({ mode, rewinding }) => mode === 'ap' && !rewinding);
     house.settle();
     expect(within(panel).queryByRole('table', { name: /All logs/ })).toBeNull();
-    expect(within(panel).getByRole('table', { name: 'Versions it keeps' })).toBeVisible();
+    expect(within(panel).getByRole('table', { name: 'Stored versions' })).toBeVisible();
   });
 });
 
@@ -213,16 +211,16 @@ describe('the model card', () => {
     const house = await openHouse({ free: true });
     house.settle();
     const card = await open(house, /Model and limits/, 'Model and limits');
-    const settings = within(card).getByRole('table', { name: /Time-outs/ });
+    const settings = within(card).getByRole('table', { name: /Timeouts/ });
     expect(settings).toHaveTextContent('150–300 ms');
     const delays = within(card).getByRole('table', { name: /Where each delay/ });
     expect(within(delays).getByRole('row', { name: /^Between two places/ })).toHaveTextContent(
-      /15–\d\d msa podcast on CAP/,
+      /15–\d\d msassumed/,
     );
     expect(within(delays).getByRole('row', { name: /^One cable/ })).toHaveTextContent(
       'modelled by us',
     );
-    expect(within(delays).getByRole('row', { name: /^Payments answered/ })).toHaveTextContent(
+    expect(within(delays).getByRole('row', { name: /^Write latency/ })).toHaveTextContent(
       'none answered yet',
     );
     expect(card).toHaveTextContent('Sessions never expire');
@@ -236,18 +234,18 @@ describe('the model card', () => {
     const card = await open(house, /Model and limits/, 'Model and limits');
     expect(card).toHaveTextContent('Strict quorums');
     expect(card).not.toHaveTextContent('Sloppy quorums');
-    const settings = within(card).getByRole('table', { name: /Time-outs/ });
-    expect(within(settings).getByRole('row', { name: /^A write waits/ })).toHaveTextContent(
+    const settings = within(card).getByRole('table', { name: /Timeouts/ });
+    expect(within(settings).getByRole('row', { name: /^W, the write quorum/ })).toHaveTextContent(
       'QUORUM',
     );
-    expect(card).toHaveTextContent('The copy that takes a write dates it');
+    expect(card).toHaveTextContent('The coordinator timestamps a write by its clock');
     act(() =>
       house.theatre.app.actions.tune([{ path: 'services.main.dynamo.stamp', value: 'client' }]),
     );
     house.until(({ scenario }) => scenario.services['main']?.dynamo?.stamp === 'client');
-    expect(card).toHaveTextContent('The client dates a write by its bare clock');
+    expect(card).toHaveTextContent('The client timestamps a write by its wall clock alone');
     expect(card).toHaveTextContent('A client has no clock of its own here');
-    expect(card).not.toHaveTextContent('The copy that takes a write dates it');
+    expect(card).not.toHaveTextContent('The coordinator timestamps a write by its clock');
     fireEvent.click(within(card).getByRole('button', { name: 'Back' }));
     expect(screen.getByRole('dialog', { name: 'More' })).toBeVisible();
   });
@@ -260,16 +258,14 @@ describe('the model card', () => {
     const { interventions } = house.state().run;
     const card = await open(house, /Model and limits/, 'Model and limits');
     const table = (): HTMLElement =>
-      within(card).getByRole('table', { name: /^Beside the originals/ });
+      within(card).getByRole('table', { name: /^Compared with the original systems/ });
     const heads = (): string[] =>
       within(table())
         .getAllByRole('columnheader')
         .map(({ textContent }) => textContent ?? '');
     const row = (name: RegExp): HTMLElement => within(table()).getByRole('row', { name });
     expect(heads()).toEqual(['What', 'Ours, now', 'etcd']);
-    expect(row(/^Silence before an election/)).toHaveTextContent(
-      /150–300 ms; 50 ms1.0–2.0 s; 100 ms/,
-    );
+    expect(row(/^Election timeout/)).toHaveTextContent(/150–300 ms; 50 ms1.0–2.0 s; 100 ms/);
     expect(within(table()).getAllByRole('rowheader')[0]).toBeVisible();
     const button = within(card).getByRole('button', { name: 'As shipped' });
     button.focus();
@@ -285,7 +281,7 @@ describe('the model card', () => {
     act(() => house.theatre.app.actions.setMode('ap'));
     house.until(({ mode, rewinding }) => mode === 'ap' && !rewinding);
     house.settle();
-    expect(row(/^Copies;/)).toHaveTextContent(/5; 1; 13; 2; 2 Dynamo/);
+    expect(row(/^N; R; W/)).toHaveTextContent(/5; 1; 13; 2; 2 Dynamo/);
     fireEvent.click(within(card).getByRole('button', { name: 'Close' }));
     const said = await screen.findByRole('button', { name: /^As shipped/ }, SOON);
     press('u');
@@ -307,7 +303,7 @@ describe('the model card', () => {
     act(() => actions.tune(set));
     house.until(({ scenario }) => scenario.services['main']?.raft?.reads === 'follower');
     const card = await open(house, /Model and limits/, 'Model and limits');
-    expect(card).toHaveTextContent('keeps them: “Silence before an election; heartbeat”.');
+    expect(card).toHaveTextContent('keeps them: “Election timeout; heartbeat”.');
     fireEvent.click(within(card).getByRole('button', { name: 'Ours again' }));
     house.until(({ scenario }) => scenario.services['main']?.raft?.reads === undefined);
     expect(house.state().run.settings).toEqual([set[0]]);
@@ -317,7 +313,9 @@ describe('the model card', () => {
     const house = await openHouse();
     act(() => house.theatre.app.actions.openPanel('model'));
     const card = await screen.findByRole('dialog', { name: 'Model and limits' }, SOON);
-    expect(within(card).getByRole('table', { name: /^Beside the originals/ })).toBeVisible();
+    expect(
+      within(card).getByRole('table', { name: /^Compared with the original systems/ }),
+    ).toBeVisible();
     expect(within(card).queryByRole('button', { name: 'As shipped' })).toBeNull();
   });
 });

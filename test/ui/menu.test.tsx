@@ -45,7 +45,7 @@ it('leads back from each panel to the one it was opened from, and to its row the
   press(/^Event log/);
   const panel = await screen.findByRole('dialog', { name: 'Event log' }, SOON);
   // Another view is no step away.
-  fireEvent.click(within(panel).getByRole('button', { name: 'Who told whom' }));
+  fireEvent.click(within(panel).getByRole('button', { name: 'Space-time diagram' }));
   await within(panel).findByRole('group', { name: 'What is shown' }, SOON);
   press('Back');
   expect(screen.getByRole('dialog', { name: 'More' })).toBeVisible();

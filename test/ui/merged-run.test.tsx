@@ -45,11 +45,13 @@ test('a list: what was done in its own words, and what is judged with numbers of
   expect(within(why).getByText('take milk off')).toBeVisible();
   const { operations, meters } = house.state().slice;
   expect(meters.compared).toBeGreaterThan(3);
-  expect(why).toHaveTextContent(`held, all ${meters.compared} times two copies could be compared`);
+  expect(why).toHaveTextContent(
+    `held, all ${meters.compared} times two replicas could be compared`,
+  );
   expect(why).toHaveTextContent(`Confirmed: ${operations.length} changes. Lost: none.`);
-  expect(why).not.toHaveTextContent(/add 0|Every answer fits|keeps to the clock/);
+  expect(why).not.toHaveTextContent(/add 0|one order explains|respects real time/);
   const ladder = await panel(house, 'ladder');
-  expect(await within(ladder).findByText(/No order of answers is judged here/)).toBeVisible();
+  expect(await within(ladder).findByText(/linearizability is not checked/)).toBeVisible();
   expect(ladder).not.toHaveTextContent(/0 answers|0 of/);
 });
 
@@ -75,7 +77,7 @@ test('seats sold in three cities at once are no success: the board, See why and 
   for (const id of ['why', 'measures'] as const) {
     const told = await panel(house, id);
     expect(await within(told).findByText('270 seats promised, there were 90.')).toBeVisible();
-    expect(told).toHaveTextContent('put together, they stood at −180');
+    expect(told).toHaveTextContent('merged, the stock stood at −180');
   }
   // Likes are no stock, and have nothing to do with it.
   act(() => actions.openPanel(null));
@@ -86,5 +88,5 @@ test('seats sold in three cities at once are no success: the board, See why and 
   expect(board).not.toHaveTextContent('promised');
   expect(board).toHaveTextContent('data that merges');
   fireEvent.click(within(board).getByRole('button', { name: 'See why' }));
-  expect(await screen.findByText(/No order of answers/, {}, LATE)).toBeVisible();
+  expect(await screen.findByText(/linearizability is not checked/, {}, LATE)).toBeVisible();
 });

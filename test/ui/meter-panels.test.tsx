@@ -60,9 +60,9 @@ describe('availability by definition', () => {
     const terms = [...dialog.querySelectorAll('dt')].map((term) => term.textContent);
     const counts = [...dialog.querySelectorAll('dd')].map((count) => count.textContent);
     expect(terms).toEqual([
-      'Every running copy answers whoever asks it (what CAP means by available)',
-      'Whoever keeps to one running copy is answered (sticky)',
-      'Whoever can reach a majority is answered',
+      'Total availability: every running replica answers every request (the A of CAP)',
+      'Sticky availability: a client that keeps to one running replica is answered',
+      'Majority availability: a client that can reach a majority is answered',
     ]);
     expect(counts).toEqual([
       '1 of 2 answered: not each time',
@@ -96,15 +96,15 @@ describe('freshness', () => {
     const house = await played(runOf({ mode: 'ap', interventions: hands }), ms(7500));
     agrees(house);
     const dialog = await openNumbers(house);
-    expect(dialog).toHaveTextContent('2 of 3 checks of the last 10 seconds were up to date.');
+    expect(dialog).toHaveTextContent('2 of 3 reads of the last 10 seconds were fresh, not stale.');
     // Asha looks again after the repair: her payment is gone.
-    expect(dialog).toHaveTextContent(/Since the copies agreed at 3\.6 s: 1 contradiction\./);
-    fireEvent.click(within(dialog).getByRole('button', { name: /^2 of 3 checks/ }));
+    expect(dialog).toHaveTextContent(/Since the replicas converged at 3\.6 s: 1 violation\./);
+    fireEvent.click(within(dialog).getByRole('button', { name: /^2 of 3 reads/ }));
     const checks = screen.getByRole('dialog', { name: 'The operations behind it' });
     expect(rowsOf(checks)).toHaveLength(3);
     fireEvent.click(within(checks).getByRole('button', { name: 'Back' }));
     const again = await screen.findByRole('dialog', { name: 'Metrics' }, SOON);
-    fireEvent.click(within(again).getByRole('button', { name: /^Since the copies agreed/ }));
+    fireEvent.click(within(again).getByRole('button', { name: /^Since the replicas converged/ }));
     const blamed = screen.getByRole('dialog', { name: 'The operations behind it' });
     expect(rowsOf(blamed)).toEqual([expect.stringContaining('Ashacheck')]);
   });
@@ -175,9 +175,9 @@ describe('numbers and charts', () => {
     const house = await played(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
     const drawer = await openNumbers(house);
     const { latency } = house.state().slice.meters;
-    const table = within(drawer).getByRole('table', { name: 'How long an answer took' });
-    const payments = within(table).getByRole('row', { name: /^Payment/ });
-    expect(payments).toHaveTextContent(`Payment3${Math.round((latency.write.p50 ?? 0) / 1000)}`);
+    const table = within(drawer).getByRole('table', { name: 'Latency' });
+    const payments = within(table).getByRole('row', { name: /^Write/ });
+    expect(payments).toHaveTextContent(`Write3${Math.round((latency.write.p50 ?? 0) / 1000)}`);
     const [, , , slowest] = within(payments).getAllByRole('button');
     fireEvent.click(slowest!);
     const behind = screen.getByRole('dialog', { name: 'The operations behind it' });
@@ -194,8 +194,8 @@ describe('numbers and charts', () => {
       ms(1500),
     );
     const drawer = await openNumbers(house);
-    const table = within(drawer).getByRole('table', { name: 'How long an answer took' });
-    expect(within(table).getByRole('row', { name: /^Payment/ })).toHaveTextContent(/^Payment0/);
+    const table = within(drawer).getByRole('table', { name: 'Latency' });
+    expect(within(table).getByRole('row', { name: /^Write/ })).toHaveTextContent(/^Write0/);
     expect(drawer).toHaveTextContent('1 payment was declined: an answer as well');
   });
 
@@ -204,13 +204,15 @@ describe('numbers and charts', () => {
     const drawer = await openNumbers(house);
     const { traffic } = house.state().slice.meters;
     expect(drawer).toHaveTextContent(
-      /Asha’s ₹400, confirmed at 2\.60 s\. The newest clock wins, the other is thrown away\./,
+      /Asha’s ₹400, confirmed at 2\.60 s\. Last write wins \(LWW\): the write with the older timestamp is discarded\./,
     );
     expect(drawer).toHaveTextContent(
       `${(traffic.sent / traffic.answered).toFixed(1)} of every kind`,
     );
-    expect(drawer).toHaveTextContent(/after the repair every copy had what any copy had/);
-    expect(drawer).toHaveTextContent('None: every running copy holds the newest of everything.');
+    expect(drawer).toHaveTextContent(/after the repair the replicas had converged/);
+    expect(drawer).toHaveTextContent(
+      'None: every running replica holds the newest version of every key.',
+    );
     expect(drawer).toHaveTextContent('None are waiting.');
   });
 
@@ -218,12 +220,10 @@ describe('numbers and charts', () => {
     const house = await played(runOf({ mode: 'ap', interventions: crisis.slice(0, -1) }), ms(4200));
     const drawer = await openNumbers(house);
     const { divergence, hints } = house.state().slice.meters;
-    expect(drawer).toHaveTextContent(`${divergence.replicas} of 5 copies are behind, on 1 record.`);
-    expect(within(drawer).getAllByRole('button', { name: /^Look inside/ })).toHaveLength(
-      hints.length,
-    );
+    expect(drawer).toHaveTextContent(`${divergence.replicas} of 5 replicas are behind, on 1 key.`);
+    expect(within(drawer).getAllByRole('button', { name: /^Inspect/ })).toHaveLength(hints.length);
     expect(drawer).toHaveTextContent(
-      'The network is not whole: there is no repair to measure from.',
+      'The network is still partitioned: convergence is measured from the repair.',
     );
   });
 
@@ -249,12 +249,12 @@ describe('numbers and charts', () => {
       screen.queryAllByRole('button', { name: 'A session guarantee was violated' }),
     ).toHaveLength(1);
     const asha = within(await within(drawer).findByRole('table', { name: 'Asha' }, SOON));
-    const own = asha.getByRole('row', { name: /read your writes/ });
-    expect(own).toHaveTextContent('Broken, 1 of the 2 times it was put to the test');
+    const own = asha.getByRole('row', { name: /^Read-your-writes/ });
+    expect(own).toHaveTextContent('Violated, 1 of the 2 times it was put to the test');
     expect(own).toHaveTextContent(
       /Asha had been told “Paid”\. At 4\.\d\d s the answer was ₹600, from before that\./,
     );
-    expect(asha.getByRole('row', { name: /monotonic writes/ })).toHaveTextContent(
+    expect(asha.getByRole('row', { name: /^Monotonic writes/ })).toHaveTextContent(
       'Not put to the test yet, so this says nothing',
     );
     fireEvent.click(within(own).getByRole('button', { name: 'Show these 2 operations' }));
@@ -290,7 +290,7 @@ describe('numbers and charts', () => {
     actions.play(true);
     house.until(({ slice }) => slice.operations.length > 2500);
     const counted = (): number[] => {
-      const table = within(drawer).getByRole('table', { name: 'How long an answer took' });
+      const table = within(drawer).getByRole('table', { name: 'Latency' });
       return within(table)
         .getAllByRole('row')
         .slice(1)
@@ -306,11 +306,14 @@ describe('numbers and charts', () => {
   it('each chart is read by keys and as a table, which say the same', async () => {
     const house = await played(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
     const drawer = await openNumbers(house);
-    const title = 'Copies that differ, over time';
+    const title = 'Divergence over time';
     const chart = within(drawer).getByRole('figure', { name: title });
     const moment = within(chart).getByRole('slider', { name: title });
     fireEvent.change(moment, { target: { value: '2' } });
-    expect(moment).toHaveAttribute('aria-valuetext', expect.stringMatching(/^2–3 s, .*, cut$/));
+    expect(moment).toHaveAttribute(
+      'aria-valuetext',
+      expect.stringMatching(/^2–3 s, .*, partition$/),
+    );
     // All charts read the same moment.
     for (const other of within(drawer).getAllByRole('slider')) {
       expect(other.getAttribute('aria-valuetext')).toMatch(/^2–3 s, /);
@@ -321,12 +324,12 @@ describe('numbers and charts', () => {
     const heads = within(table)
       .getAllByRole('columnheader')
       .map((head) => head.textContent);
-    expect(heads).toEqual(['When', 'copies behind', 'records that differ', 'What was broken']);
+    expect(heads).toEqual(['When', 'replicas behind', 'keys that differ', 'Faults']);
     const cells = [...within(table).getByRole('row', { name: /^2–3 s/ }).children].map(
       (cell) => cell.textContent,
     );
     expect(said).toBe(
-      `${cells[0]}, copies behind ${cells[1]}, records that differ ${cells[2]}, ${cells[3]}`,
+      `${cells[0]}, replicas behind ${cells[1]}, keys that differ ${cells[2]}, ${cells[3]}`,
     );
     fireEvent.click(within(chart).getByRole('button', { name: `Show as a chart: ${title}` }));
     fireEvent.click(within(chart).getByRole('button', { name: 'Back to now' }));

@@ -41,7 +41,7 @@ describe('the moment of a contradiction', () => {
     expect(state().slice.violations).toEqual([]);
     expect(
       screen.getByText(
-        /^Andheri had not heard of Asha’s ₹400\. The answer \S+ gets next will not fit\.$/,
+        /^Andheri had not heard of Asha’s ₹400\. The answer \S+ gets next will be a violation\.$/,
       ),
     ).toBeInTheDocument();
   });

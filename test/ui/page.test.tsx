@@ -84,7 +84,9 @@ describe('free play', () => {
     fireEvent.click(screen.getAllByRole('button', { name: 'See why' })[0]!);
     const why = screen.getByRole('dialog', { name: 'See why' });
     expect(why).toHaveTextContent('₹700 was paid from ₹600.');
-    expect(why).toHaveTextContent(/died in the cut [\w -]+ cable, so the copy in Andheri answered/);
+    expect(why).toHaveTextContent(
+      /was lost in the cut [\w -]+ cable, so the replica in Andheri answered/,
+    );
     expect(within(why).getAllByRole('row').length).toBeGreaterThanOrEqual(3);
   });
 

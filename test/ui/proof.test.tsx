@@ -110,7 +110,7 @@ describe('of a run', () => {
     const all = caseOf(EN.words, mumbai, stage.history.records);
     const { picture, must } = runProof(EN.says, all, violation!, []);
     expect(must).toBeNull();
-    expect(picture.bars).toMatchObject([{ part: 'misled', text: 'checks: ₹7' }]);
+    expect(picture.bars).toMatchObject([{ part: 'misled', text: 'reads: ₹7' }]);
     expect(picture.arrows).toEqual([]);
     expectRoom(picture);
   });

@@ -40,7 +40,7 @@ async function opened(): Promise<Opened> {
   openMenu(house);
   fireEvent.click(screen.getByRole('button', { name: /^Event log/ }));
   const panel = await screen.findByRole('dialog', { name: 'Event log' }, SOON);
-  fireEvent.click(within(panel).getByRole('button', { name: 'Who told whom' }));
+  fireEvent.click(within(panel).getByRole('button', { name: 'Space-time diagram' }));
   await within(panel).findByRole('slider', {}, SOON);
   await woven();
   return { house, loom, panel };
@@ -56,20 +56,22 @@ describe('the space-time diagram', () => {
   it('tells what a message says, and goes back from it to the hand that pressed', async () => {
     const { panel } = await opened();
     await press(panel, 'Table');
-    await press(panel, /^Worli to BKC: An answer about Asha’s payment/);
-    expect(panel).toHaveTextContent(/Worli tells BKC that their logs agree up to entry \d/);
+    await press(panel, /^Worli to BKC: A reply about Asha’s payment/);
+    expect(panel).toHaveTextContent(/Worli tells BKC that their logs match up to entry \d/);
     const chain = within(panel).getAllByRole('list')[0]!;
     const links = within(chain).getAllByRole('listitem');
     expect(links.map((link) => link.textContent?.replace(/ ?\d+\.\d{3}\ss:? ?/, ''))).toEqual([
-      'a hand pressed a button on Asha’s phone. That is Asha’s payment of ₹400.',
+      'somebody pressed a button on Asha’s phone. That is Asha’s payment of ₹400.',
       'Asha to Nariman PointThe request for Asha’s payment of ₹400',
       'Nariman Point to BKCThe request for Asha’s payment of ₹400',
-      'BKC to WorliA copy of Asha’s payment of ₹400',
-      'Worli to BKCAn answer about Asha’s payment of ₹400',
+      'BKC to WorliReplication of Asha’s payment of ₹400',
+      'Worli to BKCA reply about Asha’s payment of ₹400',
     ]);
     // One link further back, and on to what it led to.
     await press(panel, /^BKC to Worli \d/);
-    expect(panel).toHaveTextContent(/BKC leads \(term \d\) and gives Worli entry \d for its log/);
+    expect(panel).toHaveTextContent(
+      /AppendEntries: leader BKC \(term \d\) sends Worli log entry \d/,
+    );
     expect(within(panel).getByRole('button', { name: /^Worli to BKC \d/ })).toBeVisible();
   });
 
@@ -155,9 +157,9 @@ describe('the space-time diagram', () => {
   it('is filtered by kind, by line and by operation, and says what it leaves out', async () => {
     const { panel } = await opened();
     await press(panel, 'Table');
-    expect(rows(panel).some((row) => row.includes('A call for votes'))).toBe(true);
+    expect(rows(panel).some((row) => row.includes('A vote request'))).toBe(true);
     await press(panel, 'Votes');
-    expect(rows(panel).some((row) => row.includes('A call for votes'))).toBe(false);
+    expect(rows(panel).some((row) => row.includes('A vote request'))).toBe(false);
     expect(panel).toHaveTextContent(/\d+ messages are hidden: their kind is off/);
     fireEvent.change(within(panel).getByRole('combobox', { name: 'Whose messages' }), {
       target: { value: '1' },
@@ -166,7 +168,7 @@ describe('the space-time diagram', () => {
     const messages = rows(panel).filter((row) => / to /.test(row) && /An? |The /.test(row));
     expect(messages.length).toBeGreaterThan(1);
     for (const row of messages) expect(row).toContain('Worli');
-    await press(panel, /^BKC to Worli: A copy of Asha’s payment/);
+    await press(panel, /^BKC to Worli: Replication of Asha’s payment/);
     await press(panel, 'Only what belongs to it');
     for (const row of rows(panel)) expect(row).toContain('Asha’s payment of ₹400');
     await press(panel, 'Show everything again');
@@ -194,8 +196,8 @@ describe('the space-time diagram', () => {
     house.settle();
     weaveOf(house.theatre.app, openLoom().open, () => 0);
     act(() => house.theatre.app.actions.openPanel('why'));
-    fireEvent.click(await screen.findByRole('button', { name: /^Who told whom/ }, SOON));
-    const panel = await screen.findByRole('dialog', { name: 'Event log' }, SOON);
+    fireEvent.click(await screen.findByRole('button', { name: /^Space-time diagram/ }, SOON));
+    const panel = await screen.findByRole('dialog', { name: 'Space-time diagram' }, SOON);
     await within(panel).findByRole('slider', {}, SOON);
     await woven();
     expect(scrolled).not.toHaveBeenCalled();
@@ -211,7 +213,7 @@ describe('the space-time diagram', () => {
     fireEvent.click(within(panel).getByRole('button', { name: 'Back' }));
     expect(await screen.findByRole('dialog', { name: 'See why' }, SOON)).toBeVisible();
     // Where it was left.
-    expect(screen.getByRole('button', { name: /^Who told whom/ })).toHaveFocus();
+    expect(screen.getByRole('button', { name: /^Space-time diagram/ })).toHaveFocus();
   });
 
   it('is drawn again by another weaver when one has died, until too many have', async () => {

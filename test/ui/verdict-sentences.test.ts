@@ -34,7 +34,7 @@ describe('the opening', () => {
         before: 'yet before it, because Ravi’s still started from the ₹500 that Asha’s replaced.',
       },
       cause:
-        'The Mahim causeway, Dadar-Sion rail and harbour cables were cut: Nariman Point could not tell Andheri of Asha’s ₹400, so the copy in Andheri answered Ravi without it.',
+        'The Mahim causeway, Dadar-Sion rail and harbour cables were cut, causing a network partition: Nariman Point could not replicate Asha’s ₹400 to Andheri, so the replica in Andheri answered Ravi without it.',
       fine: 'It would have been fine, had Ravi been told no.',
     });
     const { operations, scenario } = { operations: opening.history, scenario: opening.scenario };
@@ -53,7 +53,7 @@ describe('the opening', () => {
           'par usse pehle bhi, kyunki Ravi ka payment ab bhi unhi ₹500 se shuru hua jinko Asha ka ₹400 ka payment badal chuka tha.',
       },
       cause:
-        'Mahim causeway, Dadar-Sion rail aur harbour cables kati thi: Nariman Point se Andheri ko Asha ke ₹400 ke payment ki khabar nahi mili, isliye Andheri ki copy ne Ravi ko uske bina jawab diya.',
+        'Mahim causeway, Dadar-Sion rail aur harbour cables kati thi, yaani network partition tha: Nariman Point se Andheri ko Asha ke ₹400 ke payment ki khabar nahi mili, isliye Andheri ke replica ne Ravi ko uske bina jawab diya.',
     });
     expect(saidOf(opening, HI)[0]).toMatchObject({
       must: {
@@ -63,7 +63,7 @@ describe('the opening', () => {
           'पर उससे पहले भी, क्योंकि रवि का पेमेंट अब भी उन्हीं ₹500 से शुरू हुआ जिन्हें आशा का ₹400 का पेमेंट बदल चुका था।',
       },
       cause:
-        'माहिम कॉज़वे, दादर-सायन रेल और हार्बर केबल कटी थीं: नरीमन पॉइंट से अंधेरी को आशा के ₹400 के पेमेंट की ख़बर नहीं मिली, इसलिए अंधेरी की कॉपी ने रवि को उसके बिना जवाब दिया।',
+        'माहिम कॉज़वे, दादर-सायन रेल और हार्बर केबल कटी थीं, यानी network partition था: नरीमन पॉइंट से अंधेरी को आशा के ₹400 के पेमेंट की ख़बर नहीं मिली, इसलिए अंधेरी के replica ने रवि को उसके बिना जवाब दिया।',
     });
   });
 });
@@ -93,7 +93,7 @@ describe('one payment, one check, and what came between', () => {
     const interventions = [pay(ms(1600), 'asha', 100), check(ms(1610), 'ravi')];
     expect(only({ interventions }, 3000)).toEqual([
       stale('10\u00a0ms'),
-      'No cut is to blame: the message about Asha’s ₹100 had not yet reached the copy in Andheri, which answered Ravi without it.',
+      'Replication lag, not a partition: the message about Asha’s ₹100 had not yet reached the replica in Andheri, which answered Ravi without it.',
     ]);
   });
 
@@ -101,7 +101,7 @@ describe('one payment, one check, and what came between', () => {
     const interventions = [{ ...cut }, pay(ms(1610), 'asha', 100), check(ms(2000), 'ravi')];
     expect(only({ interventions }, 3000)).toEqual([
       stale('390\u00a0ms'),
-      'The message about Asha’s ₹100 died in the cut Dadar-Sion rail cable, so the copy in Andheri answered Ravi without it.',
+      'The message about Asha’s ₹100 was lost in the cut Dadar-Sion rail cable, so the replica in Andheri answered Ravi without it.',
     ]);
   });
 
@@ -109,7 +109,7 @@ describe('one payment, one check, and what came between', () => {
     const interventions = [{ ...cut }, pay(ms(2600), 'asha', 100), check(ms(2700), 'ravi')];
     expect(only({ interventions }, 3000)).toEqual([
       stale('100\u00a0ms'),
-      'The Mahim causeway, Dadar-Sion rail and harbour cables were cut: Nariman Point could not tell Andheri of Asha’s ₹100, so the copy in Andheri answered Ravi without it.',
+      'The Mahim causeway, Dadar-Sion rail and harbour cables were cut, causing a network partition: Nariman Point could not replicate Asha’s ₹100 to Andheri, so the replica in Andheri answered Ravi without it.',
     ]);
   });
 
@@ -119,11 +119,11 @@ describe('one payment, one check, and what came between', () => {
     const without = { ...mumbai, cuts: [] };
     const interventions = [...west, pay(ms(2600), 'asha', 100), check(ms(2700), 'ravi')];
     expect(only({ scenario: without, interventions }, 3000)[1]).toBe(
-      'The Western line, Airoli and Sion-Panvel bridge cables were cut: Nariman Point could not tell Andheri of Asha’s ₹100, so the copy in Andheri answered Ravi without it.',
+      'The Western line, Airoli and Sion-Panvel bridge cables were cut, causing a network partition: Nariman Point could not replicate Asha’s ₹100 to Andheri, so the replica in Andheri answered Ravi without it.',
     );
     // More was cut than parted the two: a named cut tells which cables did.
     expect(only({ interventions }, 3000)[1]).toBe(
-      'The Western line and Airoli cables were cut: Nariman Point could not tell Andheri of Asha’s ₹100, so the copy in Andheri answered Ravi without it.',
+      'The Western line and Airoli cables were cut, causing a network partition: Nariman Point could not replicate Asha’s ₹100 to Andheri, so the replica in Andheri answered Ravi without it.',
     );
   });
 
@@ -135,7 +135,7 @@ describe('one payment, one check, and what came between', () => {
     const interventions = [pay(ms(1200), 'asha', 100), check(ms(1400), 'ravi')];
     expect(only({ settings: lossy, interventions }, 3000)).toEqual([
       stale('200\u00a0ms'),
-      'The message about Asha’s ₹100 was lost on the way, so the copy in Andheri answered Ravi without it.',
+      'The message about Asha’s ₹100 was lost on the way, so the replica in Andheri answered Ravi without it.',
     ]);
   });
 
@@ -148,7 +148,7 @@ describe('one payment, one check, and what came between', () => {
     ];
     expect(only({ interventions }, 3000)).toEqual([
       stale('110\u00a0ms'),
-      'A copy crashed, so the one in Andheri answered Ravi without knowing of Asha’s ₹100.',
+      'A replica crashed, so the one in Andheri answered Ravi without knowing of Asha’s ₹100.',
     ]);
   });
 
@@ -166,7 +166,7 @@ describe('one payment, one check, and what came between', () => {
     ];
     expect(only({ settings: forgetful, interventions }, 13_000)).toEqual([
       stale('9.4\u00a0s'),
-      'Andheri had been away for so long that no note about Asha’s ₹100 was kept for it, so Ravi was answered without it.',
+      'Andheri had been unreachable for so long that no hint about Asha’s ₹100 was kept for it, so Ravi was answered without it.',
     ]);
   });
 
@@ -203,12 +203,12 @@ test('two small payments from one balance; and a clock that ran ahead wins over 
   expect(said.map(({ headline, cause, fine }) => [headline, cause, fine])).toEqual([
     [
       'Ravi and Asha both paid from the same ₹600; both were told yes.',
-      'The Mahim causeway, Dadar-Sion rail and harbour cables were cut: Andheri could not tell Nariman Point of Ravi’s ₹100, so the copy in Nariman Point answered Asha without it.',
+      'The Mahim causeway, Dadar-Sion rail and harbour cables were cut, causing a network partition: Andheri could not replicate Ravi’s ₹100 to Nariman Point, so the replica in Nariman Point answered Asha without it.',
       'It would have been fine, had Asha been told no.',
     ],
     [
       'Asha paid, looked again: the payment was gone.',
-      'Two copies’ clocks disagreed: a number with a later time pushed Asha’s ₹400 aside, so Nariman Point did not tell Asha of it.',
+      'Clock skew: under last write wins, a value with a later timestamp replaced Asha’s ₹400, so Nariman Point did not tell Asha of it.',
       'It would have been fine, had Asha been told ₹200.',
     ],
   ]);
@@ -218,11 +218,11 @@ test('in a crowd, too, a cause names cable, copies and people', () => {
   const crowd = (seed: number, until: number) =>
     saidOf(simulated(runOf({ scenario: 'mumbai-island-cut', mode: 'ap', seed }), ms(until)));
   expect(crowd(3, 3600)[0]!.cause).toBe(
-    'No cut is to blame: the message about Customer 8’s ₹14 had not yet reached the copy in Worli, which answered Customer 3 without it.',
+    'Replication lag, not a partition: the message about Customer 8’s ₹14 had not yet reached the replica in Worli, which answered Customer 3 without it.',
   );
   const said = crowd(1, 11_300);
   expect(said.at(-1)!.cause).toBe(
-    'The Mahim causeway, Dadar-Sion rail and harbour cables were cut: Andheri could not tell Worli of Customer 8’s ₹35, so the copy in Worli answered Customer 4 without it.',
+    'The Mahim causeway, Dadar-Sion rail and harbour cables were cut, causing a network partition: Andheri could not replicate Customer 8’s ₹35 to Worli, so the replica in Worli answered Customer 4 without it.',
   );
   // After the first contradiction the check begins anew; the later ones are told as plainly.
   for (const { headline, must } of said) {
@@ -249,7 +249,7 @@ describe('by hand', () => {
     stage.check(0);
     expect(said(stage)).toEqual([
       'Asha paid, looked again: the payment was gone.',
-      'A copy crashed, so the one in Nariman Point answered Asha without knowing of Asha’s ₹1.',
+      'A replica crashed, so the one in Nariman Point answered Asha without knowing of Asha’s ₹1.',
     ]);
   });
 
@@ -280,7 +280,7 @@ describe('by hand', () => {
     stage.complete(read, { seen: { id: 999, data: 7 }, answeredBy: [1] });
     expect(said(stage)).toEqual([
       'Ravi was shown ₹7, a number nobody had made.',
-      'The protocol itself was broken.',
+      'The protocol itself had a bug.',
     ]);
   });
 
@@ -289,18 +289,18 @@ describe('by hand', () => {
     stage.pay(0);
     stage.check(1);
     expect(said(stage)[1]).toBe(
-      'No cut is to blame: the copies answered Ravi before they had heard of Asha’s ₹1.',
+      'A race, not a partition: the replicas answered Ravi before they had heard of Asha’s ₹1.',
     );
   });
 
   test.each<[Death, string]>([
     [
       'overload',
-      'The copy in Worli had too much waiting, threw away the message about Asha’s ₹1, and answered Ravi without it.',
+      'The replica in Worli had a full queue, dropped the message about Asha’s ₹1, and answered Ravi without it.',
     ],
     [
       'block',
-      'Worli could not hear Nariman Point, so the copy that answered Ravi did not know of Asha’s ₹1.',
+      'Worli could not hear Nariman Point, so the replica that answered Ravi did not know of Asha’s ₹1.',
     ],
   ])('a message that died: %s', (why, cause) => {
     const stage = new Stage();

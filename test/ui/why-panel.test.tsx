@@ -41,11 +41,12 @@ describe('see why', () => {
     const rows = (): number => within(dialog).getAllByRole('row').length - 1;
     for (const entry of entries) {
       expect(entry).toHaveTextContent(
-        /No cut is to blame: the message about Customer \d+’s ₹\d+ had not yet reached/,
+        /Replication lag, not a partition: the message about Customer \d+’s ₹\d+ had not yet reached/,
       );
       fireEvent.click(entry);
       expect(entry).toHaveAttribute('aria-current', 'true');
       expect(entry).toHaveTextContent(lead());
+      expect(dialog).not.toHaveTextContent('split brain');
       // Each operation of the table has its bar in the picture.
       expect(dialog.querySelectorAll('.proof-bar')).toHaveLength(rows());
     }
@@ -58,7 +59,7 @@ describe('see why', () => {
     click('See why');
     const dialog = screen.getByRole('dialog', { name: 'See why' });
     expect(within(dialog).getAllByRole('button', { name: /Certain since/ })).toHaveLength(20);
-    expect(dialog).toHaveTextContent(`The first 20 of ${of} contradictions`);
+    expect(dialog).toHaveTextContent(`The first 20 of ${of} violations`);
   });
 
   it('lists nothing where there is one only', async () => {
@@ -73,7 +74,7 @@ describe('see why', () => {
     house.settle();
     click(/^See why/);
     const dialog = screen.getByRole('dialog', { name: 'See why' });
-    expect(dialog).not.toHaveTextContent('contradictions');
+    expect(dialog).not.toHaveTextContent('violations');
     expect(within(dialog).queryByRole('button', { name: /Certain since/ })).toBeNull();
   });
 
@@ -105,6 +106,7 @@ describe('see why', () => {
     expect(rowOf('pay ₹300')).toHaveTextContent(clashing);
     expect(within(dialog).getAllByText(innocent)).toHaveLength(1);
     expect(within(dialog).getAllByText(clashing)).toHaveLength(2);
+    expect(dialog).toHaveTextContent('This is split brain');
   });
 
   it('names what was confirmed and then lost, and why', async () => {
@@ -120,7 +122,7 @@ describe('see why', () => {
     house.settle();
     click(/^See why/);
     expect(screen.getByRole('dialog', { name: 'See why' })).toHaveTextContent(
-      'Asha’s ₹400 was confirmed; after the repair no replica has it. The newest clock wins, the other is thrown away. ' +
+      'Asha’s ₹400 was confirmed; after the repair no replica has it. Last write wins (LWW): the write with the older timestamp is discarded. ' +
         'Who lost the ₹400? Not Asha: in the end the wallet was not charged.',
     );
   });

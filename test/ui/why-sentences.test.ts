@@ -34,7 +34,7 @@ test('refused on the small side: it reaches too few', () => {
   );
   expect(one).toMatchObject({ outcome: 'failed', why: 'no-leader' });
   expect(saidOf(EN, one, 'nariman-point')).toBe(
-    'Nariman Point reaches 2 of 5 copies. It refuses rather than guess.',
+    'Nariman Point reaches 2 of 5 replicas, which is no majority. It refuses rather than guess.',
   );
 });
 
@@ -42,13 +42,13 @@ test('refused before anybody leads: all can be reached, and that is what is said
   const one = only(simulated(runOf({ interventions: [pay(ms(20), 'ravi', 100)] }), ms(2000)));
   expect(one).toMatchObject({ why: 'no-leader', reply: { gathered: { have: 5, need: 3 } } });
   expect(saidOf(EN, one, 'andheri')).toBe(
-    'Andheri reaches 5 of 5 copies, enough to decide, but they had no leader yet.',
+    'Andheri reaches 5 of 5 replicas, a majority, but they had not elected a leader yet.',
   );
   expect(saidOf(HI_LATN, one, 'andheri')).toBe(
-    'Andheri 5 mein se 5 copies tak pahunchta hai, tay karne ke liye kaafi, par tab tak koi leader nahi tha.',
+    'Andheri 5 mein se 5 replicas tak pahunchta hai, yaani majority hai, par tab tak leader nahi chuna gaya tha.',
   );
   expect(saidOf(HI, one, 'andheri')).toBe(
-    'अंधेरी 5 में से 5 कॉपी तक पहुँचता है, तय करने के लिए काफ़ी, पर तब तक कोई लीडर नहीं था।',
+    'अंधेरी 5 में से 5 replica तक पहुँचता है, यानी majority है, पर तब तक leader नहीं चुना गया था।',
   );
 });
 
@@ -69,7 +69,7 @@ test('a payment that never got to write did not happen, and no doubt is cast on 
   const one = inVain(pay, ms(300));
   expect(one).toMatchObject({ outcome: 'failed', why: 'timed-out' });
   expect(saidOf(EN, one, 'nariman-point')).toBe(
-    'Too few copies answered in 303\u00a0ms, so nothing was written.',
+    'No quorum answered in 303\u00a0ms, so nothing was written.',
   );
 });
 

@@ -167,7 +167,7 @@ const written = (it: KeptEn) => ({
       `The message about ${it.whose(p)} was lost in the cut ${p.fibre} cable, so the replica in ${p.place} answered ${p.reader} without it.`,
     /** None was sent, because the cut was known. */
     unsent: (p: Missed & { fibres: readonly string[]; holder: string; place: string }) =>
-      `${cablesCut(p.fibres)}, a network partition: ${p.holder} could not replicate ${it.whose(p)} to ${p.place}, so the replica in ${p.place} answered ${p.reader} without it.`,
+      `${cablesCut(p.fibres)}, causing a network partition: ${p.holder} could not replicate ${it.whose(p)} to ${p.place}, so the replica in ${p.place} answered ${p.reader} without it.`,
     /** A way between two places was closed; no cable was cut. */
     closed: (p: Missed & { from: string; to: string }) =>
       `${p.to} could not hear ${p.from}, so the replica that answered ${p.reader} did not know of ${it.whose(p)}.`,
