@@ -15,6 +15,7 @@ import { ON_SCREEN } from '../../src/ui/protocols/index.ts';
 import { loadInside } from '../../src/words/load-inside.ts';
 import { LANGUAGES, loadWords } from '../../src/words/load.ts';
 import { runOf } from '../engine/runs.ts';
+import { isOnlyTerms } from './field-terms.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -198,7 +199,8 @@ describe('catalogues', () => {
         expect(leaf, path).not.toMatch(/[०-९]|\bRs\b|विभाजन|बँटवारा/);
         if (id !== 'hi') expect(leaf, path).not.toMatch(/[ऀ-ॿ]/);
         // Names of protocols, modes and systems stay as they are.
-        else if (!/protocols|modes|whose/.test(path)) expect(leaf, path).toMatch(/[ऀ-ॿ]/);
+        else if (!/protocols|modes|whose/.test(path) && !isOnlyTerms(leaf))
+          expect(leaf, path).toMatch(/[ऀ-ॿ]/);
       }
     }
   });

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { loadJudge } from '../../src/words/load-judge.ts';
 import type { JudgeMessages } from '../../src/words/load-judge.ts';
 import { LANGUAGES } from '../../src/words/load.ts';
+import { isOnlyTerms } from './field-terms.ts';
 
 const all = await Promise.all(LANGUAGES.map(async ({ id }) => [id, await loadJudge(id)] as const));
 
@@ -47,7 +48,7 @@ describe.each(all)('%s', (language, says) => {
       expect(text.length, path).toBeGreaterThan(1);
       if (language !== 'hi') expect(text, path).not.toMatch(/[ऀ-ॿ]/);
       // What engineers call them is the same everywhere.
-      else if (!/[tT]erms\./.test(path)) expect(text, path).toMatch(/[ऀ-ॿ]/);
+      else if (!/[tT]erms\./.test(path) && !isOnlyTerms(text)) expect(text, path).toMatch(/[ऀ-ॿ]/);
     }
   });
 

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { loadMeters } from '../../src/words/load-meters.ts';
 import { LANGUAGES } from '../../src/words/load.ts';
+import { isOnlyTerms } from './field-terms.ts';
 
 const all = await Promise.all(
   LANGUAGES.map(async ({ id }) => [id, leaves(await loadMeters(id))] as const),
@@ -70,7 +71,8 @@ describe.each(all)('%s', (language, messages) => {
       expect(said.length, path).toBeGreaterThan(1);
       if (language !== 'hi') expect(said, path).not.toMatch(/[ऀ-ॿ]/);
       // Terms of the trade and bare values stay as they are everywhere.
-      else if (!/[tT]erm$|\.(moment|span|named)$/.test(path)) expect(said, path).toMatch(/[ऀ-ॿ]/);
+      else if (!/[tT]erm$|\.(moment|span|named)$/.test(path) && !isOnlyTerms(said))
+        expect(said, path).toMatch(/[ऀ-ॿ]/);
     }
   });
 });

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { loadProof } from '../../src/words/load-proof.ts';
 import type { Deed } from '../../src/words/load-proof.ts';
 import { LANGUAGES } from '../../src/words/load.ts';
+import { isOnlyTerms } from './field-terms.ts';
 
 const all = await Promise.all(LANGUAGES.map(async ({ id }) => [id, await loadProof(id)] as const));
 

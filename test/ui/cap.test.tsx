@@ -129,6 +129,6 @@ describe('where somebody wants to know why', () => {
     const phone = screen.getByRole('region', { name: /^Asha’s phone/ });
     fireEvent.click(within(phone).getByRole('button', { name: 'Failed: See why' }));
     const behind = await screen.findByRole('dialog', { name: 'The operations behind it' }, SOON);
-    await within(behind).findByText(/Nariman Point reaches 2 of 5 copies/, {}, SOON);
+    await within(behind).findByText(/Nariman Point reaches 2 of 5 replicas/, {}, SOON);
   });
 });

@@ -34,7 +34,7 @@ const written = (it: KeptHi): MeterMessages => ({
   title: 'Metrics',
   means: 'Isi run se naapa gaya, shuru se screen wale pal tak.',
 
-  latency: 'jawab mein laga time: aadhe jawab p50 tak aaye, 100 mein 99 p99 tak',
+  latency: 'jawab mein laga time: p50 ke andar aadhe jawab aaye, p99 ke andar 100 mein se 99',
   latencyTerm: 'Latency',
   kind: 'Operation',
   check: 'Read',

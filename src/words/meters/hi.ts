@@ -31,7 +31,7 @@ const written = (it: KeptHi): MeterMessages => ({
   title: 'Metrics',
   means: 'इसी रन से नापा गया, शुरू से स्क्रीन वाले पल तक।',
 
-  latency: 'जवाब में लगा समय: आधे जवाब p50 तक आए, 100 में 99 p99 तक',
+  latency: 'जवाब में लगा समय: p50 के अंदर आधे जवाब आए, p99 के अंदर 100 में से 99',
   latencyTerm: 'Latency',
   kind: 'ऑपरेशन',
   check: 'Read',

@@ -1,0 +1,15 @@
+/** The field's terms, which stay in Latin letters in Hindi. */
+const TERMS = `
+  anti-entropy, candidate, clock skew, commit index, consistency models, election timeout, elections,
+  event log, failure detector, faults, follower, heartbeat, hinted handoff, index, key, last applied,
+  latency, leader, log entries, match index, max, membership, merkle root, metrics, n, network partition,
+  p50, p99, partition, pre-candidate, quorum, r, raft state, read, read repair, replica, replication,
+  space-time diagram, stale reads, term, violation, w, write`
+  .split(',')
+  .map((term) => term.trim())
+  .toSorted((a, b) => b.length - a.length);
+const TERM = new RegExp(`\\b(?:${TERMS.join('|')})\\b`, 'gi');
+
+/** Whether a label consists of such terms alone, and so has nothing to translate. */
+export const isOnlyTerms = (text: string): boolean =>
+  !/[a-z]/i.test(text.replaceAll(TERM, '')) && /[a-z]/i.test(text);
