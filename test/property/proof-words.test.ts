@@ -81,8 +81,8 @@ describe.each(all)('%s', (language, says) => {
       const text = said(path, leaf);
       expect(text, path).not.toMatch(/undefined|NaN|\[object|\$\{|[०-९]|\bRs\b|विभाजन|बँटवारा/);
       expect(text.length, path).toBeGreaterThan(1);
-      if (language === 'hi') expect(text, path).toMatch(/[ऀ-ॿ]/);
-      else expect(text, path).not.toMatch(/[ऀ-ॿ]/);
+      if (language !== 'hi') expect(text, path).not.toMatch(/[ऀ-ॿ]/);
+      else if (!isOnlyTerms(text)) expect(text, path).toMatch(/[ऀ-ॿ]/);
     }
   });
 

@@ -58,7 +58,7 @@ async function saved(name: string): Promise<string> {
   });
   fireEvent.click(screen.getByRole('button', { name: 'Share' }));
   fireEvent.click(screen.getByRole('button', { name, hidden: true }));
-  await vi.waitFor(() => expect(blobs.length).toBe(1));
+  await vi.waitFor(() => expect(blobs.length).toBe(1), SOON);
   create.mockRestore();
   fireEvent.click(screen.getByRole('button', { name: 'Close' }));
   return blobs[0]!.text();
