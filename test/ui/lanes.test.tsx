@@ -269,7 +269,7 @@ test('a story led through by a clicker says which of the systems it is told of',
   fireEvent.click(await screen.findByRole('button', { name: /^Show it to a room/ }, SOON));
   const leave = await screen.findByRole('button', { name: room.leave }, SOON);
   press('PageUp');
-  await screen.findByText(/^CP: Asha hears nothing/, {}, SOON);
+  await screen.findByText(/^CP: Asha’s request times out/, {}, SOON);
   press('PageDown');
   // Nothing more happens by itself: a press leads on.
   await screen.findByText(/: Next: /, {}, SOON);

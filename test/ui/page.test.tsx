@@ -382,7 +382,7 @@ describe('the doors of the end card', () => {
     expect(house.state().playhead).toBeGreaterThan(playhead);
     expect(house.state().asked).not.toBe('doors');
     // What a press led to is the headline, and not only beside the button.
-    expect([...headlines].join('\n')).toMatch(/^Nariman Point passes Asha’s payment/m);
+    expect([...headlines].join('\n')).toMatch(/^Nariman Point forwards Asha’s payment/m);
     // Steps belong to the act: free play moves again.
     fireEvent.click(screen.getAllByRole('button', { name: 'Skip' })[0]!);
     house.settle();

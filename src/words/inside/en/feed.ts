@@ -116,7 +116,7 @@ const written = (it: KeptEn) => ({
     'installed-snapshot': (p: At & { index: number }) =>
       `${p.place} installs the leader’s snapshot, up to log entry ${p.index}.`,
     'read-index': (p: About & { index: number }) =>
-      `ReadIndex: ${p.place} confirms that it is still leader before it answers ${p.what} (as of log entry ${p.index}).`,
+      `ReadIndex: ${p.place} confirms it still leads before it answers ${p.what} (log entry ${p.index}).`,
     'leased-read': (p: About & { index: number }) =>
       `Lease read: ${p.place} answers ${p.what} alone, as no other leader can have been elected yet (as of log entry ${p.index}).`,
     'follower-read': (p: About & { index: number }) =>

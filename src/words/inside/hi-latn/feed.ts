@@ -97,7 +97,7 @@ const written = (it: KeptHi): FeedWords => ({
     'installed-snapshot': (p) =>
       `${p.place} entry ${p.index} tak sab kuch leader ke snapshot se le leta hai.`,
     'read-index': (p) =>
-      `ReadIndex: ${p.place} jawab dene se pehle pakka karta hai ki woh ab bhi leader hai: ${p.what} (log entry ${p.index} tak).`,
+      `ReadIndex: ${p.place} jawab dene se pehle pakka karta hai ki woh ab bhi leader hai: ${p.what} (entry ${p.index} tak).`,
     'leased-read': (p) =>
       `Lease read: ${p.place} bina pooche jawab deta hai, kyunki abhi koi aur leader chuna nahi ja sakta: ${p.what} (log entry ${p.index} tak).`,
     'follower-read': (p) =>

@@ -89,7 +89,7 @@ const written = (it: KeptHi): FeedWords => ({
     'installed-snapshot': (p) =>
       `${p.place} entry ${p.index} तक सब कुछ leader के snapshot से ले लेता है।`,
     'read-index': (p) =>
-      `ReadIndex: ${p.place} जवाब देने से पहले पक्का करता है कि वह अब भी leader है: ${p.what} (log entry ${p.index} तक)।`,
+      `ReadIndex: ${p.place} जवाब देने से पहले पक्का करता है कि वह अब भी leader है: ${p.what} (entry ${p.index} तक)।`,
     'leased-read': (p) =>
       `Lease read: ${p.place} बिना पूछे जवाब देता है, क्योंकि अभी कोई और leader चुना नहीं जा सकता: ${p.what} (log entry ${p.index} तक)।`,
     'follower-read': (p) =>
