@@ -48,7 +48,7 @@ test('a list: what was done in its own words, and what is judged with numbers of
   expect(why).toHaveTextContent(
     `held, all ${meters.compared} times two replicas could be compared`,
   );
-  expect(why).toHaveTextContent(`Confirmed: ${operations.length} changes. Lost: none.`);
+  expect(why).toHaveTextContent(`Confirmed: ${operations.length} writes. Lost: none.`);
   expect(why).not.toHaveTextContent(/add 0|one order explains|respects real time/);
   const ladder = await panel(house, 'ladder');
   expect(await within(ladder).findByText(/linearizability is not checked/)).toBeVisible();

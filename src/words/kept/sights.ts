@@ -1,12 +1,13 @@
 /** What of a system can be looked at, by the names of its keys. */
 import type { WordsLanguage } from '../language.ts';
+import { upperFirst } from './record.ts';
 
 interface Sights {
   readonly label: string;
   /** On panels that count and tell: what of it they are about, and what in them is about everything. */
   readonly about: (name: string) => string;
   readonly all: string;
-  /** Beside the rule, where each service has its own: what this one keeps. */
+  /** Beside the mode, where each service has its own: what this one keeps. */
   readonly rule: (things: string) => string;
   readonly things: Readonly<Record<string, string>>;
   readonly names: Readonly<Record<string, string>>;
@@ -14,10 +15,10 @@ interface Sights {
 
 export const SIGHTS: Readonly<Record<WordsLanguage, Sights>> = {
   en: {
-    label: 'What signs and phones show',
+    label: 'What replicas and phones show',
     about: (name) => `Only about: ${name}`,
     all: 'All services together.',
-    rule: (things) => `Rule for ${things}`,
+    rule: (things) => `Mode for ${things}`,
     things: { likes: 'likes', seats: 'seats', list: 'list', page: 'page' },
     names: {
       expected: 'Next train',
@@ -32,10 +33,10 @@ export const SIGHTS: Readonly<Record<WordsLanguage, Sights>> = {
     },
   },
   'hi-Latn': {
-    label: 'Signs aur phones par kya dikhe',
+    label: 'Replicas aur phones par kya dikhe',
     about: (name) => `Sirf iske baare mein: ${name}`,
     all: 'Sab services milakar.',
-    rule: (things) => `Rule: ${things}`,
+    rule: (things) => `${upperFirst(things)} ka mode`,
     things: { likes: 'likes', seats: 'seats', list: 'list', page: 'page' },
     names: {
       expected: 'Agli train',
@@ -50,11 +51,11 @@ export const SIGHTS: Readonly<Record<WordsLanguage, Sights>> = {
     },
   },
   hi: {
-    label: 'बोर्ड और फ़ोन पर क्या दिखे',
+    label: 'Replica और फ़ोन पर क्या दिखे',
     about: (name) => `सिर्फ़ इसके बारे में: ${name}`,
     all: 'सब सर्विस मिलाकर।',
-    rule: (things) => `नियम: ${things}`,
-    things: { likes: 'लाइक', seats: 'सीटें', list: 'लिस्ट', page: 'पेज' },
+    rule: (things) => `${things} का mode`,
+    things: { likes: 'लाइक', seats: 'सीटों', list: 'लिस्ट', page: 'पेज' },
     names: {
       expected: 'अगली ट्रेन',
       platform: 'प्लेटफ़ॉर्म',

@@ -25,6 +25,9 @@ const written = (it: KeptEn) => ({
   },
   holds: (p: { answered: number; of: number }) =>
     `${count(p.answered)} of ${count(p.of)} answered: ${p.answered === p.of ? 'yes, so far' : 'not each time'}`,
+  /** In the saved totals. */
+  sinceCut: 'since the partition began',
+  inViolations: 'Answers that are part of a violation',
   notTried: 'not tried yet',
   fresh: (p: { fresh: number; of: number }) =>
     `${count(p.fresh)} of ${plural(p.of, 'read', 'reads')} of the last 10 seconds were fresh, not stale.`,

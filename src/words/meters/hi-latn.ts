@@ -24,6 +24,8 @@ const written = (it: KeptHi): MeterMessages => ({
   },
   holds: (p) =>
     `${count(p.of)} mein se ${count(p.answered)} ko jawab mila: ${p.answered === p.of ? 'ab tak haan' : 'har baar nahi'}`,
+  sinceCut: 'partition shuru hone se ab tak',
+  inViolations: 'Jo jawab kisi violation mein shaamil hain',
   notTried: 'abhi try nahi kiya',
   fresh: (p) =>
     `Pichhle 10 seconds mein ${it.state} ${count(p.of)} baar padha gaya; ${count(p.fresh)} baar sabse nayi value mili.`,

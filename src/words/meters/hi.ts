@@ -21,6 +21,8 @@ const written = (it: KeptHi): MeterMessages => ({
   },
   holds: (p) =>
     `${count(p.of)} में से ${count(p.answered)} को जवाब मिला: ${p.answered === p.of ? 'अब तक हाँ' : 'हर बार नहीं'}`,
+  sinceCut: 'partition शुरू होने से अब तक',
+  inViolations: 'जो जवाब किसी violation में शामिल हैं',
   notTried: 'अभी आज़माया नहीं',
   fresh: (p) =>
     `पिछले 10 सेकंड में ${it.state} ${count(p.of)} बार पढ़ा गया; ${count(p.fresh)} बार सबसे नई वैल्यू मिली।`,

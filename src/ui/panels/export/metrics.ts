@@ -60,11 +60,11 @@ function runRows({ words, state }: Told): readonly Row[] {
   ];
 }
 
-/** "Answered?" and "One story?", and what stands behind them. */
+/** Availability and consistency, and what stands behind them. */
 function meterRows({ words, meters, state }: Told): readonly Row[] {
   const { slice } = state;
-  const { answered, story, contradict, sinceCut, sinceStart } = words.meters;
-  const since = slice.cutSince === null ? sinceStart : sinceCut;
+  const { answered, sinceStart } = words.meters;
+  const since = slice.cutSince === null ? sinceStart : meters.sinceCut;
   const { formal, freshness, epoch, violations } = slice;
   const answers = answersOf(slice.operations).length;
   return [
@@ -82,13 +82,7 @@ function meterRows({ words, meters, state }: Told): readonly Row[] {
       '',
       meters.definitions[definition],
     ]),
-    [
-      'contradicting',
-      contradicting(state).length,
-      answers,
-      '',
-      `${story} ${contradict({ of: answers })}`,
-    ],
+    ['contradicting', contradicting(state).length, answers, '', meters.inViolations],
     ['contradictions', violations.length, null, '', meters.charts.contradiction],
     [
       'contradictions.sinceAgreed',
