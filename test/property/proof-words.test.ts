@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { loadProof } from '../../src/words/load-proof.ts';
 import type { Deed } from '../../src/words/load-proof.ts';
 import { LANGUAGES } from '../../src/words/load.ts';
+import { isOnlyTerms } from './field-terms.ts';
 
 const all = await Promise.all(LANGUAGES.map(async ({ id }) => [id, await loadProof(id)] as const));
 
@@ -80,8 +81,8 @@ describe.each(all)('%s', (language, says) => {
       const text = said(path, leaf);
       expect(text, path).not.toMatch(/undefined|NaN|\[object|\$\{|[०-९]|\bRs\b|विभाजन|बँटवारा/);
       expect(text.length, path).toBeGreaterThan(1);
-      if (language === 'hi') expect(text, path).toMatch(/[ऀ-ॿ]/);
-      else expect(text, path).not.toMatch(/[ऀ-ॿ]/);
+      if (language !== 'hi') expect(text, path).not.toMatch(/[ऀ-ॿ]/);
+      else if (!isOnlyTerms(text)) expect(text, path).toMatch(/[ऀ-ॿ]/);
     }
   });
 

@@ -84,7 +84,9 @@ describe('free play', () => {
     fireEvent.click(screen.getAllByRole('button', { name: 'See why' })[0]!);
     const why = screen.getByRole('dialog', { name: 'See why' });
     expect(why).toHaveTextContent('₹700 was paid from ₹600.');
-    expect(why).toHaveTextContent(/died in the cut [\w -]+ cable, so the copy in Andheri answered/);
+    expect(why).toHaveTextContent(
+      /was lost in the cut [\w -]+ cable, so the replica in Andheri answered/,
+    );
     expect(within(why).getAllByRole('row').length).toBeGreaterThanOrEqual(3);
   });
 
@@ -379,7 +381,7 @@ describe('the doors of the end card', () => {
     expect(house.state().playhead).toBeGreaterThan(playhead);
     expect(house.state().asked).not.toBe('doors');
     // What a press led to is the headline, and not only beside the button.
-    expect([...headlines].join('\n')).toMatch(/^Nariman Point passes Asha’s payment/m);
+    expect([...headlines].join('\n')).toMatch(/^Nariman Point forwards Asha’s payment/m);
     // Steps belong to the act: free play moves again.
     fireEvent.click(screen.getAllByRole('button', { name: 'Skip' })[0]!);
     house.settle();
