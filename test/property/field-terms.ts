@@ -1,6 +1,6 @@
 /** The field's terms, which stay in Latin letters in Hindi. */
 const TERMS = `
-  anti-entropy, candidate, clock skew, commit index, consistency models, election timeout, elections,
+  anti-entropy, availability, candidate, clock skew, commit index, consistency models, election timeout, elections,
   event log, failure detector, faults, follower, heartbeat, hinted handoff, index, key, last applied,
   latency, leader, log entries, match index, max, membership, merkle root, metrics, n, network partition,
   p50, p99, partition, pre-candidate, quorum, r, raft state, read, read repair, replica, replication,

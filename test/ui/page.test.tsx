@@ -237,7 +237,7 @@ describe('free play', () => {
     expect(house.state().run.interventions).toHaveLength(1);
     openAbout(house);
     expect(screen.getByRole('dialog', { name: 'About this run' })).toHaveTextContent(
-      'Delays and time-outs are drawn from the seed.',
+      'Delays and timeouts are drawn from the seed.',
     );
   });
 

@@ -26,7 +26,6 @@ export interface KeptEn extends Kept {
   readonly usual: keyof ByChange<unknown>;
   /** What a visitor is invited to do. */
   readonly tryIt: string;
-  readonly checks: string;
   /** After a change: "₹200 left", "now 4 minutes". */
   readonly left: (n: number) => string;
   /** "Asha’s ₹400", "the control room’s announcement". */
@@ -65,7 +64,6 @@ export const money: KeptEn = {
   crowd: 'pay',
   usual: 'pay',
   tryIt: 'Pay',
-  checks: 'checks',
   left: (n) => `${rupees(n)} left`,
   whose: ({ who, amount }) => `${who}’s ${rupees(amount)}`,
   began: (n) => `The wallet had ${rupees(n)}.`,
@@ -92,7 +90,6 @@ function other(
     crowd: tryIt.toLowerCase(),
     usual: of.write ? 'write' : of.pay ? 'pay' : 'add',
     tryIt,
-    checks: 'reads',
     left: (n) => `now ${sum(n)}`,
     whose: ({ who }) => `${who}’s ${one}`,
     began: (n) => `It began with ${sum(n)}.`,
