@@ -269,7 +269,7 @@ describe('catalogues', () => {
       /^(mistakes\.(title|on)|tunablePanel\.(title|write|read|waits|legend\.\w+|\w+Term))$/;
     for (const [path] of latin.filter(([each]) => !panelTerms.test(each))) {
       expect(path).toMatch(
-        /^(bar\.(un|re)do|app\.name|places\.bkc|rules\.\w+\.(term|system)|keys\.names|tunablePanel\.of|opening\.letters\.\d\.(term|letter)|meters\.(ratio|\w+Term)|outcome\.sees|map\.(answer|brief|leader|groupCount|statements\.none)|operations\.at|about\.(seed|act\.fault))/,
+        /^(bar\.(un|re)do|app\.name|places\.bkc|rules\.\w+\.(term|system|choice)|keys\.names|tunablePanel\.of|opening\.letters\.\d\.(term|letter)|meters\.(ratio|\w+Term)|outcome\.sees|map\.(answer|brief|leader|groupCount|statements\.none)|operations\.at|about\.(seed|act\.fault))/,
       );
     }
   });

@@ -15,7 +15,7 @@ const RETIRED: readonly (readonly [RegExp, string, string])[] = [
   [/\bcopies\b|कॉपिय/iu, 'replicas', 'Five copies agree.'],
   [
     // A replica is glossed as a copy of the data, and linearizable as one copy; copying is a verb.
-    /(?<!(one|single|own|teacher’s|ek hi|ek|data ki|apni|to|not|be) )\bcopy\b(?! (of|the|it|link|kar|ki?jiye|ho|nahi))|(?<!(एक ही|एक|डेटा की|अपनी) )कॉपी(?! (कर|कीजिए|हो|नहीं))/u,
+    /(?<!(one|single|own|teacher’s|ek hi|ek|data ki|[Aa]pni|to|not|be|us) )\bcopy\b(?! (of|the|it|link|kar|ki?jiye|ho|nahi))|(?<!(एक ही|एक|डेटा की|अपनी) )कॉपी(?! (कर|कीजिए|हो|नहीं))/u,
     'replica',
     'Her copy cannot ask.',
   ],
