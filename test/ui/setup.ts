@@ -1,4 +1,5 @@
 import '@testing-library/jest-dom/vitest';
+import { createRequire } from 'node:module';
 import { cleanup } from '@testing-library/react';
 import { afterAll, afterEach, beforeAll, vi } from 'vitest';
 import { fetchPanels } from '../../src/ui/page/panels.tsx';
@@ -8,3 +9,21 @@ beforeAll(() => fetchPanels('en'));
 afterEach(cleanup);
 // The next file finds whole what this one began to fetch.
 afterAll(() => vi.dynamicImportSettled());
+
+/*
+ * `getByText` reads only an element's own text nodes, and has no setting for that. A glossary link is part of
+ * its sentence, so its text counts as that of the element around it.
+ */
+const texts = createRequire(import.meta.url)('@testing-library/dom/dist/get-node-text.js') as {
+  getNodeText: (node: Element) => string;
+  plain?: (node: Element) => string;
+};
+const LINKED = 'linked-text, a[data-term]';
+const plain = (texts.plain ??= texts.getNodeText);
+const isOwn = (child: Node): boolean =>
+  child instanceof Element ? child.matches(LINKED) : child.nodeType === Node.TEXT_NODE;
+texts.getNodeText = (node) => {
+  if (node.matches(LINKED)) return '';
+  if (node.childElementCount === 0) return plain(node);
+  return [...node.childNodes].flatMap((child) => (isOwn(child) ? child.textContent : [])).join('');
+};

@@ -15,11 +15,11 @@ const fragmentNow = (): string => location.hash.slice(1);
 /** The current address with this page in it; parameters that are not ours stay as they were written. */
 function addressOf(page: PagePanel | null, fragment = fragmentNow()): string {
   const address = new URL(location.href);
-  const others = address.search
-    .slice(1)
-    .split('&')
-    .filter((part) => part !== '' && !NAMES.has(part.replace(/=.*/s, '')));
-  address.search = [...others, ...(page ? [PAGES[page]] : [])].join('&');
+  const parts = address.search.slice(1).split('&');
+  const others = parts.filter((part) => part !== '' && !NAMES.has(part.replace(/=.*/s, '')));
+  // A page keeps its value: the glossary's names an entry.
+  const own = page && (parts.find((part) => part.startsWith(`${PAGES[page]}=`)) ?? PAGES[page]);
+  address.search = [...others, ...(own ? [own] : [])].join('&');
   address.hash = fragment;
   return address.href;
 }

@@ -373,13 +373,13 @@ class Application implements App {
         else show();
       },
       cannotOpen: () => this.patch({ panel: null, notice: { key: 'notFetched', parameters: {} } }),
-      openLink: (fragment, story) =>
+      openLink: (fragment, story, panel) =>
         this.workshop.with((workshop) => {
           const opened = workshop.openFragment(fragment);
           if (story === undefined || !opened.ok) this.openSent(workshop, fragment);
           else {
             this.openLinkValue({ ...opened.link, playing: true });
-            this.patch({ notice: { key: 'told', parameters: { story } } });
+            this.patch({ notice: { key: 'told', parameters: { story } }, panel: panel ?? null });
           }
         }),
       showRun: (run, at) => this.replays.show('run', { run, parked: [] }, at, { keep: false }),

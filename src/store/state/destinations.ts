@@ -2,7 +2,12 @@
 import type { Panel, State } from './state.ts';
 
 /** Panels that are destinations, each with its query parameter and a history entry of its own. */
-export const PAGES = { systems: 'systems', learn: 'learn', laboratory: 'lab' } as const;
+export const PAGES = {
+  systems: 'systems',
+  learn: 'learn',
+  laboratory: 'lab',
+  glossary: 'glossary',
+} as const;
 export type PagePanel = keyof typeof PAGES;
 
 /** The playground's maps, each with the query parameter that opens it afresh. */

@@ -1,6 +1,7 @@
 /** Runs as links and files. */
 import type { Micros, Run } from '../../engine/index.ts';
 import type { LessonPlace, Lock } from '../../share/link.ts';
+import type { Panel } from './panels.ts';
 
 export type { LessonPlace, Lock } from '../../share/link.ts';
 
@@ -50,9 +51,9 @@ export interface DocumentState {
 export interface DocumentActions {
   /**
    * Opens a link's fragment or a scenario file's text; on bad input sets `notice`, keeps the run. A
-   * link that comes with a story plays at once, and the story is told.
+   * link that comes with a story plays at once, and the story is told, beside `panel` if one is given.
    */
-  readonly openLink: (fragment: string, story?: string) => void;
+  readonly openLink: (fragment: string, story?: string, panel?: Panel) => void;
   /** A lesson's run in the place of the one on screen; undo does not lead back. */
   readonly showRun: (run: Run, playhead: Micros) => void;
   readonly openFile: (text: string) => void;

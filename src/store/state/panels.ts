@@ -42,6 +42,7 @@ export const PANELS = {
   series: { ofOneRun: true, modeless: true },
   card: {},
   interview: {},
+  glossary: {},
   hall: {},
   maker: {},
   parts: {},

@@ -3,7 +3,7 @@
  * opens a panel again. Each has an entry in the history above that of the run (store/page/visit.ts). Entries
  * are only counted: one goes with whatever is closed by hand, also from below another.
  */
-type Place = 'room' | 'beside' | 'panel';
+type Place = 'room' | 'beside' | 'panel' | 'term';
 
 interface Entry {
   readonly above?: number;

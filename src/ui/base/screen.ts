@@ -6,6 +6,7 @@ import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { WHOLE } from '../../view/view.ts';
 import type { View } from '../../view/view.ts';
+import type { Term } from '../../words/glossary/terms.ts';
 
 /** Media query: a panel stands beside the map, and does not cover it. */
 export const BESIDE_MAP = '(min-width: 56.25em) and (min-height: 37.5em)';
@@ -47,6 +48,8 @@ export interface Screen {
   readonly storm: number | null;
   /** The name of the system or the lesson on screen, for the document's title. */
   readonly subject: string | null;
+  /** The glossary entry that lies over the page. */
+  readonly term: Term | null;
   /** Single keys that do something else with the system on screen. */
   readonly keys: Readonly<Record<string, () => void>>;
 }
@@ -77,6 +80,7 @@ export function createScreen(): StoreApi<Screen> {
     betSettled: false,
     storm: null,
     subject: null,
+    term: null,
     keys: {},
   }));
 }

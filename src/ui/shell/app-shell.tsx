@@ -18,7 +18,7 @@ import { Trouble } from '../page/trouble/trouble.tsx';
 import { VerdictPlace } from '../page/verdict/verdict-place.tsx';
 import { useAbout } from '../base/about.ts';
 import type { LoadOwn } from '../base/about.ts';
-import { Shell, useActions, useApp, useShell, useWords } from '../base/context.ts';
+import { Shell, useActions, useApp, useScreen, useShell, useWords } from '../base/context.ts';
 import type { ShellContext } from '../base/context.ts';
 import { useLate } from '../base/late.ts';
 import type { Load } from '../base/late.ts';
@@ -44,9 +44,25 @@ export function AppShell(props: { readonly shell: ShellContext; readonly map: Re
       <LentPlace />
       <Stage map={map} />
       <Panels />
+      <TermPlace />
       <Live />
     </Shell>
   );
+}
+
+const loadTerm = async (language: ShellContext['language']) =>
+  (await import('../panels/glossary/term-dialog.tsx')).withWords(language);
+
+/** Only once a term is pressed. If its entry cannot be fetched, an open panel stays. */
+function TermPlace() {
+  const { app, screen } = useShell();
+  const term = useScreen((state) => state.term);
+  const fail = useCallback(() => {
+    screen.setState({ term: null });
+    app.store.setState({ notice: { key: 'notFetched', parameters: {} } });
+  }, [app, screen]);
+  const loaded = useLate(term && loadTerm, fail);
+  return term && loaded && <loaded.TermDialog says={loaded.says} term={term} />;
 }
 
 const loadStriped: Load<ComponentType> = async () =>

@@ -11,6 +11,7 @@ import { ToolIcon } from '../icons/icons.tsx';
 import { Replaying } from '../replaying.tsx';
 import { useActions, useApp, useShell, useWords } from '../context.ts';
 import { useLate } from '../late.ts';
+import { linkTerms } from '../terms.tsx';
 import { PanelBefore } from './before.ts';
 import { useBack } from './use-back.ts';
 import { useCover } from './use-cover.ts';
@@ -79,7 +80,7 @@ export function Panel(props: {
           </button>
         </header>
         <Replaying />
-        {props.children}
+        {linkTerms(props.children)}
       </div>
     </dialog>
   );

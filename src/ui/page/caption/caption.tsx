@@ -1,6 +1,7 @@
 /** The one sentence in large type. A live region with a fixed block, so that nothing below moves. */
 import { useShallow } from 'zustand/shallow';
 import { useApp, useScreen, useShell } from '../../base/context.ts';
+import { linkTerms } from '../../base/terms.tsx';
 import { captionText, plain } from '../../told/caption-text.ts';
 import './caption.css';
 
@@ -33,10 +34,10 @@ export function Caption() {
       aria-atomic="true"
     >
       <span>
-        {unbroken(text.main)}
-        {text.aside !== null && <small className="caption-aside"> {text.aside}</small>}
+        {linkTerms(unbroken(text.main))}
+        {text.aside !== null && <small className="caption-aside"> {linkTerms(text.aside)}</small>}
       </span>
-      {text.small !== null && <small>{text.small}</small>}
+      {text.small !== null && <small>{linkTerms(text.small)}</small>}
     </p>
   );
 }

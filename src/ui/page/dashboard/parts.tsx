@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import type { OperationRecord } from '../../../engine/index.ts';
 import type { Slice } from '../../../store/state/state.ts';
 import { useApp, useShell } from '../../base/context.ts';
+import { linkTerms } from '../../base/terms.tsx';
 import type { Grade } from '../../told/figures.ts';
 import type { View } from './view.ts';
 
@@ -21,7 +22,7 @@ export function Row(props: {
     <section className="live-row" data-row={props.name} aria-label={props.term} inert={isFilling}>
       <div className="live-figures">
         <h2>
-          {props.term} <small>{props.gloss}</small>
+          {linkTerms(props.term)} <small>{props.gloss}</small>
         </h2>
         {props.children}
       </div>

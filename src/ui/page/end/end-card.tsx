@@ -5,6 +5,7 @@
 import { useEffect, useRef } from 'react';
 import { Drawn } from '../../base/icons/drawn.tsx';
 import { useActions, useApp, useScreen, useShell, useWords } from '../../base/context.ts';
+import { linkTerms } from '../../base/terms.tsx';
 import { enterRoom } from '../../panels/room/room.ts';
 import './end-card.css';
 
@@ -24,7 +25,7 @@ function Card() {
     actions.skipOpening();
     actions.openPanel(panel);
   };
-  return (
+  return linkTerms(
     <>
       <div className="veil" />
       <dialog open className="end-card" aria-labelledby="end-sentence">
@@ -73,6 +74,6 @@ function Card() {
           </div>
         </div>
       </dialog>
-    </>
+    </>,
   );
 }

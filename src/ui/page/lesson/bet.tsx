@@ -1,6 +1,8 @@
 /** A bet: its numbered options before the step plays, and what the run said after it. */
 import { readingsIn } from '../../../store/lesson/form.ts';
+import { builtInLesson } from '../../../store/lesson/talks.ts';
 import { useShell } from '../../base/context.ts';
+import { linkTerms } from '../../base/terms.tsx';
 import { usePlayer } from '../../panels/learn/kit.ts';
 import { Tick } from '../../panels/learn/tick.tsx';
 import { askText, optionText, readingText, textOf } from '../../told/lesson-text.ts';
@@ -42,6 +44,7 @@ export function Result({ tongue, progress, lesson, step }: StepProps) {
   const right = options[marked?.right[0] ?? -1];
   if (!marked || !right) return <p className="lesson-caption">{says.marking}</p>;
   const own = chosen === null ? null : options[chosen]!;
+  const isBuiltIn = builtInLesson(lesson.id) === lesson;
   const seeWhy = (): void => {
     const { violations, operations } = store.getState().slice;
     const byHand = operations.filter((one) => one.byHand).map(({ id }) => id);
@@ -61,7 +64,7 @@ export function Result({ tongue, progress, lesson, step }: StepProps) {
       <p className="lesson-caption">
         {says.runSays}: {optionText(tongue, lesson, right)}
       </p>
-      {reply && <p className="lesson-reply">{reply}</p>}
+      {reply && <p className="lesson-reply">{linkTerms(reply, isBuiltIn)}</p>}
       <p className="lesson-evidence">
         <span>
           {readingsIn(right.if)

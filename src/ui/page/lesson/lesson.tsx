@@ -5,11 +5,13 @@ import type { Scenario } from '../../../engine/index.ts';
 import { allMet, readingsIn } from '../../../store/lesson/form.ts';
 import { isBetSettled, stepOf } from '../../../store/lesson/progress.ts';
 import type { Progress, Unplayable } from '../../../store/lesson/progress.ts';
+import { builtInLesson } from '../../../store/lesson/talks.ts';
 import { loadProblems } from '../../../words/load-problems.ts';
 import { problemText } from '../../../words/problems.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
 import { useLate } from '../../base/late.ts';
+import { linkTerms } from '../../base/terms.tsx';
 import { useLessonTongue, usePlayer, useProgress } from '../../panels/learn/kit.ts';
 import type { Spoken } from '../../panels/learn/kit.ts';
 import { readingText, stepText, textOf } from '../../told/lesson-text.ts';
@@ -120,7 +122,7 @@ function Step(props: StepProps) {
         ) : (
           <p className="lesson-caption">
             {isSaid && <small>{says.lesson.sayIt} </small>}
-            {caption}
+            {linkTerms(caption, builtInLesson(lesson.id) === lesson)}
           </p>
         )}
         {isUntrue && (

@@ -7,6 +7,7 @@ import type { Slice } from '../../../store/state/state.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { useWords } from '../../base/context.ts';
 import { usePanelPart } from '../../base/late.ts';
+import { linkTerms } from '../../base/terms.tsx';
 import { answersOf } from '../../told/evidence.ts';
 import { sideName } from '../../told/sides.ts';
 import { Behind } from '../meters/behind.tsx';
@@ -71,7 +72,7 @@ function Word(props: {
   readonly run: string;
   readonly shown: ReactNode;
 }) {
-  return (
+  return linkTerms(
     <div>
       <dt>
         <b aria-hidden="true">{props.letter}</b> {props.term}
@@ -81,7 +82,7 @@ function Word(props: {
       <dd className="cap-run">
         {props.run} {props.shown}
       </dd>
-    </div>
+    </div>,
   );
 }
 

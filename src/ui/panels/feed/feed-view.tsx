@@ -6,6 +6,7 @@ import type { Feed } from '../../../store/state/state.ts';
 import { count, fineMoment } from '../../../words/format.ts';
 import type { InsideView } from '../inside.tsx';
 import { useActions, useApp, useWords } from '../../base/context.ts';
+import { linkTerms } from '../../base/terms.tsx';
 import { AboutSight } from '../sight-told.tsx';
 import { KindIcon } from './kind-icon.tsx';
 import { inSight } from '../../told/in-sight.ts';
@@ -47,7 +48,7 @@ export function FeedView({ inside }: InsideView) {
   const release = () => setHeld(null);
   return (
     <>
-      <p className="second feed-means">{inside.feed.means}</p>
+      <p className="second feed-means">{linkTerms(inside.feed.means)}</p>
       <AboutSight />
       <Filters tongue={tongue} kinds={kinds} onKinds={setKinds} host={host} onHost={setHost} />
       <OnScreen tongue={tongue} newer={newer} onRelease={release} />

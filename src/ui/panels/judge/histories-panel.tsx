@@ -2,6 +2,7 @@
 import { useStore } from 'zustand';
 import { bringFile } from '../../../store/jobs/judging.ts';
 import { useShell } from '../../base/context.ts';
+import { linkTerms } from '../../base/terms.tsx';
 import { DeskPanel } from './desk-panel.tsx';
 import { useDesk } from './desk.ts';
 import { History } from './history.tsx';
@@ -24,7 +25,7 @@ function Inside() {
   if (file === null) {
     return (
       <>
-        <p>{says.lead}</p>
+        <p>{linkTerms(says.lead)}</p>
         <Chooser />
         <ThisRun />
       </>

@@ -12,6 +12,7 @@ import { Evidence } from './evidence.tsx';
 import { Lattice } from './lattice.tsx';
 import { standingOf, standingText } from './standing.ts';
 import { Station } from './station.tsx';
+import { linkTerms } from '../../base/terms.tsx';
 import './ladder.css';
 import './marked-once.css';
 
@@ -33,11 +34,11 @@ export function Ladder({
   const words = says.ladder;
   return (
     <div className="ladder">
-      <p className="panel-lead">{headline(says, rungs)}</p>
+      <p className="panel-lead">{linkTerms(headline(says, rungs))}</p>
       <p className="second">
         {words.counts(counts)} {at !== undefined && words.upTo({ at })}
       </p>
-      <p className="second">{words.lead}</p>
+      <p className="second">{linkTerms(words.lead)}</p>
       <Lattice rungs={rungs} />
       {GROUPS.map((group) => (
         <section key={group} className="ladder-group" data-group={group}>

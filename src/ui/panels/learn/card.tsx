@@ -2,6 +2,7 @@
 import { SYSTEMS } from '../../../store/run/systems.ts';
 import { useShell } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
+import { linkTerms } from '../../base/terms.tsx';
 import { openSystem } from '../systems/open-system.ts';
 import { useLessonTongue } from './kit.ts';
 import type { Spoken } from './kit.ts';
@@ -21,7 +22,7 @@ export function CardPanel() {
 /** `open`: of the systems that it names, those that are built in lead to their runs. */
 export function Card({ tongue, open }: Spoken & { readonly open?: (system: string) => void }) {
   const { card: says } = tongue.says;
-  return (
+  return linkTerms(
     <div className="learn-card">
       <dl className="learn-letters">
         {Object.entries(says.letters).map(([letter, [word, means]]) => (
@@ -59,6 +60,7 @@ export function Card({ tongue, open }: Spoken & { readonly open?: (system: strin
           </div>
         ))}
       </dl>
-    </div>
+    </div>,
+    open !== undefined,
   );
 }

@@ -5,6 +5,7 @@ import { SYSTEMS } from '../../../store/run/systems.ts';
 import type { LearnMessages } from '../../../words/load-learn.ts';
 import { useShell } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
+import { linkTerms } from '../../base/terms.tsx';
 import { openSystem } from '../systems/open-system.ts';
 import { useLessonTongue, usePlayer } from './kit.ts';
 import type { Spoken } from './kit.ts';
@@ -68,7 +69,7 @@ function Question({ tongue, asked }: Spoken & { readonly asked: Asked }) {
       <p role="timer" className="learn-clock">
         {left !== null && left > 0 && says.left({ seconds: left })}
       </p>
-      <p aria-live="polite">{left === 0 && answer}</p>
+      <p aria-live="polite">{left === 0 && linkTerms(answer)}</p>
       <div className="panel-buttons learn-buttons">
         <button
           type="button"

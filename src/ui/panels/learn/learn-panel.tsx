@@ -11,6 +11,7 @@ import { useActions, useShell } from '../../base/context.ts';
 import { useLate } from '../../base/late.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { textOf, titleOf } from '../../told/lesson-text.ts';
+import { rows } from '../glossary/rows.ts';
 import { DeedRow } from '../more/menu-rows.tsx';
 import { useLessonTongue, usePlayer } from './kit.ts';
 import type { Spoken } from './kit.ts';
@@ -41,6 +42,7 @@ export function LearnPanel() {
         onPress={() => player.start({ lesson: NUMBERED[0]!, step: 0 })}
       />
       {door('card', card)}
+      {door('glossary', rows.glossary.label[tongue.language])}
       {door('interview', interview)}
       <details className="panel-row learn-fold">
         <summary>

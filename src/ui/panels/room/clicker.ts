@@ -35,16 +35,19 @@ async function startAgain({ store, actions }: App): Promise<void> {
   store.setState({ notice: { key: 'told', parameters: { story: again }, ...undo } });
 }
 
-/** An open panel is read to its end, then it closes; whether there was one. */
-function readOn({ store, actions }: App, direction: 1 | -1): boolean {
-  const open = document.querySelector('dialog[open]:not(.end-card)');
-  if (!open || store.getState().panel === null) return false;
+/** An open panel, or a glossary entry over it, is read to its end, then it closes; whether there was one. */
+function readOn({ app: { store, actions }, screen }: Led, direction: 1 | -1): boolean {
+  const entry = document.querySelector('.term-dialog');
+  const open = entry ?? document.querySelector('dialog[open]:not(.end-card)');
+  if (!open || (!entry && store.getState().panel === null)) return false;
   const text = [open, ...open.querySelectorAll('.panel-inside')].find(
     ({ scrollHeight, clientHeight }) => scrollHeight > clientHeight + 1,
   );
   const before = text?.scrollTop;
   text?.scrollBy({ top: direction * text.clientHeight * 0.8, behavior: 'instant' });
-  if (text?.scrollTop === before) actions.openPanel(null);
+  if (text?.scrollTop !== before) return true;
+  if (entry) screen.setState({ term: null });
+  else actions.openPanel(null);
   return true;
 }
 
@@ -60,8 +63,8 @@ export function hearClicker(led: Led, leave: () => void): () => void {
   };
   const actOf = (key: string): (() => void) | undefined => {
     const { leader } = screen.getState();
-    if (ON.has(key)) return () => readOn(app, 1) || (leader ? leader(1) : goOn(led));
-    if (BACK.has(key)) return () => readOn(app, -1) || (leader ? leader(-1) : goBack(led));
+    if (ON.has(key)) return () => readOn(led, 1) || (leader ? leader(1) : goOn(led));
+    if (BACK.has(key)) return () => readOn(led, -1) || (leader ? leader(-1) : goBack(led));
     return acts[key.length === 1 ? key.toLowerCase() : key];
   };
   const isTaken = ({ target, key }: KeyboardEvent): boolean => {
@@ -70,7 +73,7 @@ export function hearClicker(led: Led, leave: () => void): () => void {
     if (on(TYPES)) return true;
     if (key.startsWith('Arrow')) return on(HAS_ARROWS) && !on('[data-pointed]');
     if (key.startsWith('Page')) return false;
-    if (key === 'Escape') return screen.getState().drawing || panel !== null;
+    if (key === 'Escape') return screen.getState().drawing || panel !== null || on('.term-dialog');
     return !singleKeys || on('dialog:not(.end-card)');
   };
   const onKeyDown = (event: KeyboardEvent): void => {

@@ -14,6 +14,7 @@ import { slotsOf } from '../../told/slots.ts';
 import { AboutSight } from '../sight-told.tsx';
 import { useApp, useShell, useWords } from '../../base/context.ts';
 import { usePanelPart } from '../../base/late.ts';
+import { linkTerms } from '../../base/terms.tsx';
 import { Save } from './save.tsx';
 import { Stage, useMoves } from './stage.tsx';
 import { MarkTable } from './table.tsx';
@@ -56,7 +57,7 @@ function SpaceTime({ inside, says }: Awaited<ReturnType<typeof loadWords>>) {
   return (
     <div className="space-time" data-wide={wide || undefined}>
       <div className="st-main">
-        <p className="second st-means">{says.means}</p>
+        <p className="second st-means">{linkTerms(says.means)}</p>
         <AboutSight />
         <Tools tongue={tongue} weave={weave} wide={wide} onWide={enlarge}>
           <button

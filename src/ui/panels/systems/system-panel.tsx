@@ -8,6 +8,7 @@ import type { GallerySays } from '../../../words/system.ts';
 import { useActions, useApp, useScreen, useShell, useWords } from '../../base/context.ts';
 import { usePanelPart } from '../../base/late.ts';
 import { Panel } from '../../base/panel/panel.tsx';
+import { linkTerms } from '../../base/terms.tsx';
 import { enterRoom } from '../room/room.ts';
 import { show } from './show.ts';
 import { useNumbers } from './use-said.ts';
@@ -62,7 +63,7 @@ function Told({ says, system, gallery }: Place) {
   const numbers = useNumbers();
   const shown = useScreen(({ showing }) => showing);
   const told = (shown?.over ? gallery.tries[shown.id]?.came : undefined) ?? gallery.end;
-  return (
+  return linkTerms(
     <>
       <h3>{says.soFar}</h3>
       <p className="panel-lead system-end">{numbers && told(numbers)}</p>
@@ -89,7 +90,7 @@ function Told({ says, system, gallery }: Place) {
           ))}
         </tbody>
       </table>
-    </>
+    </>,
   );
 }
 
@@ -100,7 +101,7 @@ function TryRow({ says, gallery, one }: Omit<Place, 'system'> & { readonly one: 
     <li>
       <span>
         <b>{title}</b>
-        <small>{see}</small>
+        <small>{linkTerms(see)}</small>
       </span>
       <button
         type="button"

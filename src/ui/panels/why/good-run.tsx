@@ -5,6 +5,7 @@ import type { Messages } from '../../../words/en.ts';
 import type { ProofMessages } from '../../../words/load-proof.ts';
 import { useApp, useWords } from '../../base/context.ts';
 import { Mark } from '../../base/icons/icons.tsx';
+import { linkTerms } from '../../base/terms.tsx';
 import { oneStory } from '../../proof/one-story.ts';
 import { markOf } from '../../told/counts.ts';
 import { answersOf, caseOf, clientName } from '../../told/evidence.ts';
@@ -36,7 +37,7 @@ export function GoodRun({ says: { good: says } }: { readonly says: ProofMessages
   const pending = own.filter((one) => one.outcome === 'unknown' && !told.has(one)).length;
   return (
     <>
-      <p className="panel-lead">{says.lead}</p>
+      <p className="panel-lead">{linkTerms(says.lead)}</p>
       {had != null && <p>{says.began({ amount: had })}</p>}
       {shown.length < story.length && (
         <p className="second">{says.latest({ n: shown.length, of: story.length })}</p>

@@ -29,6 +29,7 @@ import { PanelRow } from '../panel-row.tsx';
 import { OperationTable } from '../operations/operations.tsx';
 import type { Role } from '../operations/operations.tsx';
 import { Panel } from '../../base/panel/panel.tsx';
+import { linkTerms } from '../../base/terms.tsx';
 import { MergedRun } from '../../proof/merged-run.tsx';
 import { GoodRun } from './good-run.tsx';
 import { MessagesRow } from '../space-time/messages-row.tsx';
@@ -127,7 +128,7 @@ function Proof({
   const { says, all, acts } = told;
   const { app, screen } = useShell();
   const proof = useMemo(() => runProof(says, all, violation, acts), [says, all, violation, acts]);
-  return (
+  return linkTerms(
     <>
       <p className="panel-lead" ref={lead} aria-live="polite">
         {proof.headline}
@@ -161,7 +162,7 @@ function Proof({
           {says.at({ at: violation.time })} {says.basis[violation.basis]}
         </p>
       </details>
-    </>
+    </>,
   );
 }
 

@@ -5,6 +5,7 @@ import { operationName } from '../../told/parts.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
 import { FactTable, RowTable } from '../../base/facts.tsx';
 import type { Fact } from '../../base/facts.tsx';
+import { linkTerms } from '../../base/terms.tsx';
 import type { Seen } from '../seen.ts';
 import type { PartsProps } from '../protocol.ts';
 import { alignedLogs, firstColumn, lastColumn } from './aligned-logs.ts';
@@ -32,7 +33,7 @@ export function RaftParts({ seen, inside: shown }: PartsProps) {
     <>
       {inside && (
         <p className="panel-lead">
-          {inspector.lead({ role: inspector.roles[inside.role], term: inside.term })}
+          {linkTerms(inspector.lead({ role: inspector.roles[inside.role], term: inside.term }))}
         </p>
       )}
       <LogsHead

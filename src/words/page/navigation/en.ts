@@ -9,6 +9,7 @@ export const en = {
     systems: 'Systems',
     learn: 'Learn',
     laboratory: 'Laboratory',
+    glossary: 'Glossary',
     map: 'Map',
     mumbai: 'Mumbai',
     india: 'India',

@@ -8,6 +8,7 @@ export const hi: NavigationMessages = {
     systems: 'सिस्टम',
     learn: 'सीखिए',
     laboratory: 'लैब',
+    glossary: 'शब्दावली',
     map: 'मैप',
     mumbai: 'मुंबई',
     india: 'भारत',

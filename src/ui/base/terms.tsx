@@ -1,0 +1,113 @@
+/** Makes the first occurrence of each glossary term on a screen a link to its entry. */
+import { Fragment, cloneElement, createElement, isValidElement, useEffect, useMemo } from 'react';
+import type { ReactNode } from 'react';
+import { PAGES } from '../../store/state/destinations.ts';
+import type { State } from '../../store/state/state.ts';
+import { findTerms } from '../../words/glossary/terms.ts';
+import type { Term } from '../../words/glossary/terms.ts';
+import { useApp, useShell } from './context.ts';
+import './terms.css';
+
+const PROSE = /^(p|li|dt|dd|td)$/;
+/** Controls, and the elements that hold code or users' own text. */
+const NEVER = /^(a|button|label|summary|select|textarea|svg|code|bdi)$/;
+
+/**
+ * A text, or markup, with its terms linked. In markup only prose is linked, and other components are not
+ * entered. `isOurs`: false leaves users' own text as it is.
+ */
+export function linkTerms(node: ReactNode, isOurs = true): ReactNode {
+  return isOurs ? linked(createElement(Fragment, null, node), typeof node === 'string') : node;
+}
+
+function linked(node: ReactNode, isProse: boolean): ReactNode {
+  if (typeof node === 'string') return isProse ? <Text text={node} /> : node;
+  if (Array.isArray(node)) return node.map((one: ReactNode) => linked(one, isProse));
+  if (!isValidElement<{ children?: ReactNode }>(node)) return node;
+  const tag = node.type === Fragment ? '' : node.type;
+  const { children } = node.props;
+  if (typeof tag !== 'string' || NEVER.test(tag) || children === undefined) return node;
+  // Passed one by one, static children need no keys.
+  const inside = [children].flat().map((one) => linked(one, isProse || PROSE.test(tag)));
+  return cloneElement(node, undefined, ...inside);
+}
+
+/** The names in a user's own scenario stand in our sentences, and may be spelled like a term. */
+function termsNamedIn(scenario: State['run']['scenario']): readonly Term[] {
+  if (typeof scenario === 'string') return [];
+  const { name, services, sites, hosts, clients, fibres, cuts } = scenario;
+  const ids = [sites, hosts, clients, fibres, cuts].flat().map(({ id }) => id);
+  return findTerms([name, ...Object.keys(services), ...ids].join('\n')).map(({ term }) => term);
+}
+
+function Text({ text }: { readonly text: string }) {
+  const scenario = useApp(({ run }) => run.scenario);
+  return useMemo(() => {
+    const found = findTerms(text);
+    const named = found.length > 0 ? termsNamedIn(scenario) : [];
+    const links = found.filter(({ term }) => !named.includes(term));
+    if (links.length === 0) return text;
+    const parts = links.flatMap(({ term, from, to }, index) => [
+      text.slice(links[index - 1]?.to ?? 0, from),
+      <TermLink key={term} term={term} text={text.slice(from, to)} />,
+    ]);
+    const all = [...parts, text.slice(links.at(-1)!.to)].filter((part) => part !== '');
+    // One box, even in a flex container, and one that no style sheet selects.
+    return all.length === 1 ? all : createElement('linked-text', null, all);
+  }, [text, scenario]);
+}
+
+function TermLink({ term, text }: { readonly term: Term; readonly text: string }) {
+  const { screen } = useShell();
+  useEffect(() => {
+    relinkSoon();
+    return relinkSoon;
+  }, []);
+  return (
+    // `relink` gives it an address, and with that its role and its keys.
+    // oxlint-disable-next-line jsx-a11y/anchor-is-valid, jsx-a11y/click-events-have-key-events, jsx-a11y/no-static-element-interactions
+    <a
+      data-term={term}
+      // A pointer leaves the focus where it is, so that Enter still leads on in a lesson.
+      onMouseDown={(event) => event.currentTarget.href && event.preventDefault()}
+      onClick={(event) => {
+        if (!event.currentTarget.href) return;
+        if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+        event.preventDefault();
+        screen.setState({ term });
+      }}
+    >
+      {text}
+    </a>
+  );
+}
+
+let isDue = false;
+
+function relinkSoon(): void {
+  if (!isDue) queueMicrotask(relink);
+  isDue = true;
+}
+
+/**
+ * Only the document knows which occurrence is the first. Only an attribute changes, so nothing is rendered
+ * again and a live region has nothing new to announce. A dialog and a fold are each a screen of their own.
+ */
+function relink(): void {
+  isDue = false;
+  const screens = new Map<Element | null, HTMLElement[]>();
+  for (const one of document.querySelectorAll<HTMLElement>('[data-term]')) {
+    const { term } = one.dataset;
+    const within = one.closest('dialog, details');
+    const earlier = screens.get(within) ?? [];
+    const isRepeat = earlier.some((it) => it.dataset['term'] === term && isShown(it));
+    screens.set(within, [...earlier, one]);
+    if (one.localName !== 'a' || one === document.activeElement) continue;
+    if (isRepeat || one.closest('button, label, summary')) one.removeAttribute('href');
+    else if (!one.hasAttribute('href')) one.setAttribute('href', `?${PAGES.glossary}=${term}`);
+  }
+}
+
+/** An entry's own heading counts even while its fold is closed. Safari before 17.4 cannot tell. */
+const isShown = (one: HTMLElement): boolean =>
+  one.localName !== 'a' || (one.checkVisibility?.({ visibilityProperty: true }) ?? true);

@@ -1,0 +1,102 @@
+/** What is the same in every language: each term's name, its source, and the run that shows it. */
+import type { Intervention } from '../../../engine/index.ts';
+import type { Term } from '../../../words/glossary/terms.ts';
+import { mumbai, pay, read, seconds } from './examples.ts';
+import type { Example } from './examples.ts';
+
+type Source = readonly [authors: string, title: string, year: number];
+type Entry = readonly [name: string, source: Source, example?: Example];
+
+// prettier-ignore
+const BY = {
+  abadi: ['Abadi', 'Consistency Tradeoffs in Modern Distributed Database System Design', 2012],
+  bailis: ['Bailis and Kingsbury', 'The Network is Reliable', 2014],
+  brewer: ['Brewer', 'CAP Twelve Years Later: How the “Rules” Have Changed', 2012],
+  dean: ['Dean and Barroso', 'The Tail at Scale', 2013],
+  demers: ['Demers et al.', 'Epidemic Algorithms for Replicated Database Maintenance', 1987],
+  demillo: ['DeMillo, Lipton and Sayward', 'Hints on Test Data Selection: Help for the Practicing Programmer', 1978],
+  dynamo: ['DeCandia et al.', 'Dynamo: Amazon’s Highly Available Key-value Store', 2007],
+  gifford: ['Gifford', 'Weighted Voting for Replicated Data', 1979],
+  gilbert: ['Gilbert and Lynch', 'Brewer’s Conjecture and the Feasibility of Consistent, Available, Partition-Tolerant Web Services', 2002],
+  gray: ['Gray', 'Notes on Data Base Operating Systems', 1978],
+  helland: ['Helland', 'Idempotence Is Not a Medical Condition', 2012],
+  herlihy: ['Herlihy and Wing', 'Linearizability: A Correctness Condition for Concurrent Objects', 1990],
+  hybinette: ['Hybinette and Fujimoto', 'Cloning Parallel Simulations', 2001],
+  johnson: ['Johnson and Thomas', 'The Maintenance of Duplicate Databases (RFC 677)', 1975],
+  critique: ['Kleppmann', 'A Critique of the CAP Theorem', 2015],
+  kleppmann: ['Kleppmann', 'Designing Data-Intensive Applications', 2017],
+  nist: ['Swanson et al.', 'Contingency Planning Guide for Federal Information Systems (NIST SP 800-34 Rev. 1)', 2010],
+  nygard: ['Nygard', 'Release It!', 2007],
+  pbs: ['Bailis et al.', 'Probabilistically Bounded Staleness for Practical Partial Quorums', 2012],
+  raft: ['Ongaro and Ousterhout', 'In Search of an Understandable Consensus Algorithm', 2014],
+  sagas: ['Garcia-Molina and Salem', 'Sagas', 1987],
+  shapiro: ['Shapiro et al.', 'Conflict-free Replicated Data Types', 2011],
+  viotti: ['Viotti and Vukolić', 'Consistency in Non-Transactional Distributed Storage Systems', 2016],
+  vogels: ['Vogels', 'Eventually Consistent', 2009],
+} as const satisfies Record<string, Source>;
+
+const ISLAND = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
+const cut = (at: number): Intervention => ({ kind: 'cut', at: seconds(at), fibres: ISLAND });
+const heal = (at: number): Intervention => ({ kind: 'heal', at: seconds(at), fibres: ISLAND });
+const crash: Intervention = { kind: 'crash', at: seconds(2), host: 'bkc' };
+const toAp: Intervention = { kind: 'switch', at: seconds(4), service: 'main', mode: 'ap' };
+
+const TRAFFIC = { 'crowd.size': 12 };
+const ALL_FIVE = { ...TRAFFIC, 'services.main.read': 5, 'services.main.write': 5 };
+const NO_HINTS = { 'services.main.dynamo.hintedHandoff': false };
+const NO_ROUNDS = { 'services.main.dynamo.antiEntropyInterval': 0 };
+const withBug = (bug: string) => ({ 'services.main.raft.bug': bug });
+
+const BOTH_PAY = [cut(1.5), pay(3, 'asha', 400), pay(3.2, 'ravi', 300)];
+const STALE = [cut(1.5), pay(3, 'asha', 400), read(3.2, 'ravi')];
+const MISSED = [cut(1.5), pay(3, 'asha', 400), heal(4)];
+const BUSY = mumbai('cp', [cut(4)], TRAFFIC);
+const TWO_LEADERS = mumbai('cp', BOTH_PAY, withBug('majority-of-reachable'));
+const AFTER = seconds(4);
+
+// prettier-ignore
+export const ENTRIES: Readonly<Record<Term, Entry>> = {
+  cap: ['CAP theorem', BY.gilbert, { lesson: 'beat', step: 0 }],
+  consistency: ['Consistency, linearizable', BY.herlihy, { run: BUSY }],
+  availability: ['Availability', BY.gilbert, { run: BUSY }],
+  partitionTolerance: ['Partition tolerance', BY.gilbert, { run: BUSY, panel: 'cap' }],
+  partition: ['Network partition', BY.bailis, { run: mumbai('cp', [cut(1.5)]) }],
+  cp: ['CP', BY.critique, { run: mumbai('cp', BOTH_PAY) }],
+  ap: ['AP', BY.critique, { run: mumbai('ap', BOTH_PAY) }],
+  ca: ['“CA”', BY.brewer, { run: mumbai('tunable', [cut(4)], ALL_FIVE) }],
+  pacelc: ['PACELC', BY.abadi, { lesson: 'sunny', step: 0 }],
+  replica: ['Replica', BY.kleppmann, { lesson: 'refuse', step: 0 }],
+  mode: ['Mode', BY.brewer, { run: mumbai('cp', [cut(1.5), pay(3, 'asha', 400), toAp, pay(5, 'asha', 400)]) }],
+  violation: ['Violation', BY.herlihy, { run: mumbai('ap', BOTH_PAY), from: AFTER, panel: 'why' }],
+  staleRead: ['Stale read', BY.pbs, { run: mumbai('ap', STALE) }],
+  latency: ['Latency, p50, p99', BY.dean, { run: mumbai('cp', [], TRAFFIC) }],
+  models: ['Consistency models', BY.viotti, { run: mumbai('ap', STALE), from: AFTER, panel: 'ladder' }],
+  eventual: ['Eventual consistency', BY.vogels, { run: mumbai('ap', MISSED) }],
+  tunable: ['Tunable consistency; N, R, W', BY.dynamo, { lesson: 'quorum', step: 0 }],
+  quorum: ['Quorum', BY.gifford, { lesson: 'lock', step: 2 }],
+  lww: ['Last write wins (LWW)', BY.johnson, { run: mumbai('ap', [...BOTH_PAY, heal(4)]) }],
+  crdt: ['CRDT', BY.shapiro, { system: 'merging', try: 'together' }],
+  hintedHandoff: ['Hinted handoff', BY.dynamo, { run: mumbai('ap', MISSED, NO_ROUNDS), panel: 'feed' }],
+  readRepair: ['Read repair', BY.dynamo, {
+    run: mumbai('tunable', [cut(1.5), pay(3, 'ravi', 300), heal(4), read(6, 'asha')], { ...NO_HINTS, ...NO_ROUNDS }),
+    panel: 'feed',
+  }],
+  antiEntropy: ['Anti-entropy', BY.demers, { run: mumbai('ap', MISSED, NO_HINTS), panel: 'feed' }],
+  leader: ['Leader', BY.raft, { run: mumbai('cp', [crash]) }],
+  term: ['Term', BY.raft, { run: mumbai('cp', [crash]), panel: 'feed' }],
+  log: ['Log', BY.raft, { run: mumbai('cp', [pay(2, 'asha', 100), pay(3, 'ravi', 300)]), panel: 'inspector' }],
+  splitBrain: ['Split brain', BY.kleppmann, { run: TWO_LEADERS }],
+  twoPhase: ['Two-phase commit (2PC)', BY.gray, { system: 'upi', try: 'two-phase' }],
+  saga: ['Saga', BY.sagas, { system: 'upi', try: 'returned' }],
+  idempotency: ['Idempotency', BY.helland, { system: 'upi', try: 'pending' }],
+  breaker: ['Circuit breaker', BY.nygard, { system: 'upi-evening', try: 'storm-breaker' }],
+  rpo: ['RPO', BY.nist],
+  rto: ['RTO', BY.nist],
+  branch: ['Branch', BY.hybinette, {
+    run: mumbai('cp', [pay(3, 'asha', 400)]),
+    from: AFTER,
+    branches: [{ name: null, run: mumbai('cp', [cut(1.5), pay(3, 'asha', 400)]), leftAt: AFTER, shownUntil: AFTER }],
+    panel: 'time',
+  }],
+  bug: ['Injected bug', BY.demillo, { run: TWO_LEADERS, panel: 'mistakes' }],
+};

@@ -1,0 +1,176 @@
+/** The glossary's panel, and the links that lead to its entries. */
+import { act, fireEvent, screen, within } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import { describe, expect, it, vi } from 'vitest';
+import { mumbai } from '../../src/engine/index.ts';
+import { playerOf } from '../../src/store/lesson/player.ts';
+import { builtInLesson } from '../../src/store/lesson/talks.ts';
+import type { Language } from '../../src/store/state/state.ts';
+import { ENTRIES } from '../../src/ui/panels/glossary/entries.ts';
+import { en as says } from '../../src/words/glossary/en.ts';
+import { TERMS, findTerms } from '../../src/words/glossary/terms.ts';
+import { loadGlossary } from '../../src/words/load-glossary.ts';
+import { loadLearn } from '../../src/words/load-learn.ts';
+import { examinerHere } from '../lesson/examiner.ts';
+import { openHouse } from './house.tsx';
+import { runOf } from './runs.ts';
+
+const SOON = { timeout: 60_000 };
+
+async function openPage(language: Language = 'en') {
+  const house = await openHouse({
+    free: true,
+    language,
+    prepare: ({ app }) => void playerOf(app, examinerHere().open),
+  });
+  const { app } = house.theatre;
+  /** Does something, and waits for all that it fetches and plays. */
+  const run = async (action: () => void) => {
+    act(action);
+    for (let round = 0; round < 3; round++) await act(() => vi.dynamicImportSettled());
+    house.settle();
+    await act(() => vi.dynamicImportSettled());
+  };
+  await run(() => undefined);
+  return { house, app, run, player: playerOf(app) };
+}
+
+const linksIn = (root: ParentNode): string[] =>
+  [...root.querySelectorAll<HTMLElement>('a[data-term][href]')].map((it) => it.dataset['term']!);
+const listed = (): string[] => screen.queryAllByRole('term').map((it) => it.textContent);
+const entry = (name: RegExp) => screen.findByRole('dialog', { name }, SOON);
+
+describe('the panel', () => {
+  it('is reached from Learn, and filters by name, by another spelling and by gloss', async () => {
+    const { app, run } = await openPage();
+    await run(() => app.actions.openPanel('learn'));
+    await run(() => screen.getByRole('button', { name: /^Glossary/ }).click());
+    expect(listed()).toHaveLength(TERMS.length);
+    const filter = (value: string): string[] => {
+      fireEvent.change(screen.getByRole('searchbox', { name: says.filter }), { target: { value } });
+      return listed();
+    };
+    expect(filter(' ANTI entropy')).toEqual(['Anti-entropy']);
+    expect(document.querySelector('.glossary-fold')).toHaveAttribute('open');
+    expect(filter('linearizability')).toEqual(['Consistency, linearizable']);
+    expect(filter('timestamp')).toEqual(['Last write wins (LWW)']);
+    expect(filter('(((')).toEqual([]);
+    expect(screen.getByText(says.found({ n: 0, of: TERMS.length }))).toBeVisible();
+  });
+
+  it('opens the run of each entry', async () => {
+    const { house, app, run } = await openPage();
+    for (const [term, [name, , example]] of Object.entries(ENTRIES)) {
+      await run(() => app.actions.openPanel('glossary'));
+      const button = screen.queryByLabelText(`${says.show}: ${name}`);
+      expect(button !== null, term).toBe(example !== undefined);
+      if (!button || !example) continue;
+      await run(() => button.click());
+      const { lesson, panel, scenario, run: shown, notice } = house.state();
+      expect(panel, term).toBe(('run' in example && example.panel) || null);
+      if ('lesson' in example)
+        expect(lesson).toMatchObject({ of: example.lesson, step: example.step });
+      else expect(lesson, term).toBeNull();
+      if ('system' in example) expect(scenario.name).toBe(example.system);
+      if (!('run' in example)) continue;
+      expect(shown.interventions, term).toEqual(example.run.interventions);
+      expect(notice?.parameters['story']).toBe(says.entries[term as keyof typeof ENTRIES][2]);
+    }
+  });
+
+  it.each(['en', 'hi-Latn', 'hi'] as const)(
+    'says in %s what to watch in each run',
+    async (language) => {
+      const { entries } = await loadGlossary(language);
+      const without = TERMS.filter((term) => entries[term][2] === undefined);
+      expect(without).toEqual(TERMS.filter((term) => !ENTRIES[term][2]));
+    },
+  );
+
+  it('names each entry as its term is spelled on the screens', () => {
+    const odd = TERMS.filter((term) => findTerms(ENTRIES[term][0])[0]?.term !== term);
+    // By themselves these are everyday words.
+    expect(odd).toEqual(['term', 'log']);
+  });
+});
+
+describe('a term', () => {
+  it.each(['en', 'hi'] as const)('is a link once on a screen, in %s', async (language) => {
+    const { app, run } = await openPage(language);
+    const page = screen.getByRole('main');
+    expect(linksIn(page)).toEqual(
+      expect.arrayContaining(['availability', 'consistency', 'latency']),
+    );
+    await run(() => app.actions.openPanel('cap'));
+    const panel = screen.getByRole('dialog');
+    const links = linksIn(panel);
+    expect(links).toEqual(expect.arrayContaining(['consistency', 'partitionTolerance']));
+    expect(links).toEqual([...new Set(links)]);
+    expect(document.querySelector(':is(button, label, summary, a) a[data-term]')).toBeNull();
+  });
+
+  it('opens its entry over a panel, which stays as it was, and Escape returns to the link', async () => {
+    const { house, app, run } = await openPage();
+    const { interview } = await loadLearn('en');
+    await run(() => app.actions.openPanel('interview'));
+    const panel = screen.getByRole('dialog');
+    await run(() => {
+      for (const button of within(panel).getAllByText(interview.ours)) button.click();
+    });
+    const text = panel.textContent;
+    const link = panel.querySelector<HTMLElement>('a[data-term]')!;
+    link.closest('details')!.open = true;
+    link.focus();
+    await userEvent.keyboard('{Enter}');
+    const [name] = ENTRIES[link.dataset['term'] as keyof typeof ENTRIES];
+    const dialog = await screen.findByRole('dialog', { name: (it) => it.startsWith(name) }, SOON);
+    expect(dialog).toContainElement(document.activeElement as HTMLElement);
+    await userEvent.keyboard('{Escape}');
+    expect(dialog).not.toBeInTheDocument();
+    expect(house.state().panel).toBe('interview');
+    expect(panel.textContent).toBe(text);
+    expect(link).toHaveFocus();
+  });
+
+  it('holds time and the page’s keys while its entry is open, and links other terms there', async () => {
+    const { house } = await openPage();
+    await userEvent.click(screen.getByRole('link', { name: 'Availability' }));
+    const dialog = await entry(/^Availability/);
+    const { playhead, run } = house.state();
+    await userEvent.keyboard('1');
+    house.settle();
+    expect(house.state()).toMatchObject({ playhead, run });
+    expect(linksIn(dialog)).toEqual(['replica', 'cap']);
+    await userEvent.click(within(dialog).getByRole('link', { name: 'CAP' }));
+    await entry(/^CAP theorem/);
+    await userEvent.click(within(dialog).getByRole('button', { name: house.words.buttons.close }));
+    house.until((state) => state.playhead > playhead);
+  });
+
+  it('leaves a lesson at its step, and Enter leads on after a pointer has opened it', async () => {
+    const { run, player } = await openPage();
+    await run(() => player.start({ lesson: builtInLesson('sunny')!, step: 3 }));
+    const link = document.querySelector<HTMLElement>('.lesson-caption a[href]')!;
+    await userEvent.click(link);
+    await entry(/./);
+    await userEvent.keyboard('{Enter}{Escape}');
+    expect(player.store.getState().step).toBe(3);
+    await userEvent.keyboard('{Enter}');
+    expect(player.store.getState().step).toBe(4);
+  });
+
+  it('is no link in a user’s own lesson', async () => {
+    const { run, player } = await openPage();
+    const words = { en: { own: 'Each replica has a quorum.' } };
+    const lesson = { ...builtInLesson('refuse')!, id: 'own', steps: [{ say: 'own' }], words };
+    await run(() => player.start({ lesson, step: 0 }));
+    expect(document.querySelector('.lesson-caption')!.innerHTML).toBe(words.en.own);
+  });
+
+  it('is no link where it is a name in a user’s own scenario', async () => {
+    const { app, run } = await openPage();
+    await run(() => app.actions.showRun(runOf({ scenario: { ...mumbai, name: 'saga' } }), 0));
+    await run(() => app.actions.openPanel('model'));
+    expect(within(screen.getByRole('dialog')).getByText('saga').innerHTML).toBe('saga');
+  });
+});
