@@ -26,7 +26,7 @@ function open(term: Term) {
   const example = ENTRIES[term][2]!;
   openExample({ app, screen, words: en, language: 'en' }, example, 'Watch.');
   theatre.until(({ replaying }) => replaying === null);
-  if ('try' in example) theatre.until(() => screen.getState().showing!.over, 300_000);
+  if ('try' in example) theatre.until(() => screen.getState().showing?.over === true, 300_000);
   return { state: theatre.state(), progress: player.store.getState() };
 }
 
@@ -47,7 +47,8 @@ function shownBy({ state, progress: { lesson, step } }: ReturnType<typeof open>)
   return { state, at, later, now, lesson };
 }
 
-const outcomes = ({ hands }: Simulation) => hands.map((one) => `${one.client} ${one.outcome}`);
+const outcomes = ({ hands, scenario }: Simulation) =>
+  hands.map((one) => `${scenario.clients[one.client]!.id} ${one.outcome}`);
 const balances = (it: Simulation) => it.replicas.map(({ slot }) => it.held(slot, 'wallet')?.data);
 const rafts = (it: Simulation) =>
   it.replicas.flatMap(({ slot }) => (it.inside(slot) as RaftInside | undefined) ?? []);
@@ -62,7 +63,7 @@ const SOUTH = new Set(['nariman-point', 'worli']);
 /** Whether each request that began within these seconds was answered, by its side of the island cut. */
 function answered({ history, scenario }: Simulation, from: number, to: number) {
   const asked = history.filter(({ invokedAt: at }) => at > seconds(from) && at < seconds(to));
-  const isSouth = (id: string) => SOUTH.has(scenario.clients.find((one) => one.id === id)!.host);
+  const isSouth = (client: number) => SOUTH.has(scenario.clients[client]!.host);
   const of = (south: boolean) => [
     ...new Set(
       asked
@@ -85,7 +86,7 @@ const SHOWS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof show
   },
   consistency: ({ at }) => {
     const { verdict, operations, periods } = at(10).measures();
-    expect([verdict, periods.length]).toEqual(['holds', 2]);
+    expect([verdict, periods.length]).toEqual(['ok', 2]);
     expect(operations.ok).toBeGreaterThan(20);
   },
   availability: ({ at }) => {
@@ -94,7 +95,7 @@ const SHOWS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof show
   },
   partitionTolerance: ({ at }) => {
     const { verdict, formal } = at(10).measures();
-    expect(verdict).toBe('holds');
+    expect(verdict).toBe('ok');
     expect(formal.total.answered).toBeLessThan(formal.total.closed);
   },
   partition: ({ at }) => {
@@ -141,7 +142,7 @@ const SHOWS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof show
   models: ({ now }) => {
     const { linearizable, sequential, causal } = ladderOfRun(now()).rungs;
     const verdicts = [linearizable, sequential, causal].map(({ verdict }) => verdict);
-    expect(verdicts).toEqual(['violated', 'holds', 'holds']);
+    expect(verdicts).toEqual(['violated', 'ok', 'ok']);
   },
   eventual: ({ at }) => {
     expect(at(3.9).measures().agree).toBe(false);
@@ -205,13 +206,13 @@ const SHOWS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof show
     const simulation = now();
     const acts = noted(simulation, 'called').map(({ act }) => act);
     expect(acts).toEqual(expect.arrayContaining(['hold-to-take', 'hold-to-give']));
-    expect(outcomes(simulation)).toEqual(['meera failed']);
+    expect(outcomes(simulation)).toEqual(['meera declined']);
     const { meera, divya } = numbers(at(3));
     expect(numbers(simulation)).toMatchObject({ meera, divya, made: 0 });
   },
   saga: ({ now, at }) => {
     const acts = new Set(noted(now(), 'called').map(({ act }) => act));
-    expect([...acts]).toEqual(['take', 'give-back']);
+    expect([...acts]).toEqual(['take', 'undo']);
     const { meera, divya } = numbers(at(3));
     expect(numbers(now())).toMatchObject({ meera, divya, returnedLate: 1 });
   },
@@ -238,7 +239,8 @@ const SHOWS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof show
   bug: ({ state, at }) => {
     expect(mistakesIn(state.scenario)).toHaveLength(1);
     expect(at(4).measures().verdict).toBe('violated');
-    expect(simulate({ ...state.run, settings: [] }, seconds(4)).measures().verdict).toBe('holds');
+    const settings = state.run.settings.filter(({ path }) => !path.endsWith('.bug'));
+    expect(simulate({ ...state.run, settings }, seconds(4)).measures().verdict).toBe('ok');
   },
 };
 

@@ -2,7 +2,7 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { describe, expect, it, vi } from 'vitest';
-import { mumbai } from '../../src/engine/index.ts';
+import { LESSONS, mumbai } from '../../src/engine/index.ts';
 import { playerOf } from '../../src/store/lesson/player.ts';
 import { builtInLesson } from '../../src/store/lesson/talks.ts';
 import type { Language } from '../../src/store/state/state.ts';
@@ -15,7 +15,7 @@ import { examinerHere } from '../lesson/examiner.ts';
 import { openHouse } from './house.tsx';
 import { runOf } from './runs.ts';
 
-const SOON = { timeout: 60_000 };
+const SOON = { timeout: 20_000 };
 
 async function openPage(language: Language = 'en') {
   const house = await openHouse({
@@ -104,7 +104,7 @@ describe('a term', () => {
     await run(() => app.actions.openPanel('cap'));
     const panel = screen.getByRole('dialog');
     const links = linksIn(panel);
-    expect(links).toEqual(expect.arrayContaining(['consistency', 'partitionTolerance']));
+    expect(links).toEqual(expect.arrayContaining(['cp', 'ap']));
     expect(links).toEqual([...new Set(links)]);
     expect(document.querySelector(':is(button, label, summary, a) a[data-term]')).toBeNull();
   });
@@ -136,6 +136,7 @@ describe('a term', () => {
     const { house } = await openPage();
     await userEvent.click(screen.getByRole('link', { name: 'Availability' }));
     const dialog = await entry(/^Availability/);
+    house.settle();
     const { playhead, run } = house.state();
     await userEvent.keyboard('1');
     house.settle();
@@ -149,14 +150,25 @@ describe('a term', () => {
 
   it('leaves a lesson at its step, and Enter leads on after a pointer has opened it', async () => {
     const { run, player } = await openPage();
-    await run(() => player.start({ lesson: builtInLesson('sunny')!, step: 3 }));
+    const { lessons } = await loadLearn('en');
+    // A step with a term, and with nothing to play.
+    const [stop] = LESSONS.flatMap((lesson) =>
+      lesson.steps.flatMap(({ say, plays, bet, exercise }, step) => {
+        const text = (lessons as Record<string, Record<string, string>>)[lesson.id]![say!]!;
+        const isLast = step === lesson.steps.length - 1;
+        return plays || bet || exercise || isLast || findTerms(text).length === 0
+          ? []
+          : [{ lesson, step }];
+      }),
+    );
+    await run(() => player.start(stop!));
     const link = document.querySelector<HTMLElement>('.lesson-caption a[href]')!;
     await userEvent.click(link);
     await entry(/./);
     await userEvent.keyboard('{Enter}{Escape}');
-    expect(player.store.getState().step).toBe(3);
+    expect(player.store.getState().step).toBe(stop!.step);
     await userEvent.keyboard('{Enter}');
-    expect(player.store.getState().step).toBe(4);
+    expect(player.store.getState().step).toBe(stop!.step + 1);
   });
 
   it('is no link in a user’s own lesson', async () => {

@@ -184,6 +184,7 @@ export const en = {
   found: (p: { n: number; of: number }): string =>
     p.n === 0 ? 'No entry has that. Try a shorter word.' : `${p.n} of ${p.of} entries`,
   source: 'Source:',
+  watch: 'In the run:',
   show: 'Show it',
   all: 'The whole glossary',
   entries,

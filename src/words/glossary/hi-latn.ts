@@ -5,6 +5,7 @@ export const hiLatn: GlossaryMessages = {
   found: ({ n, of }) =>
     n === 0 ? 'Aisi koi entry nahi mili. Chhota shabd likhiye.' : `${of} mein se ${n} entries`,
   source: 'Source:',
+  watch: 'Run mein:',
   show: 'Chala kar dekhiye',
   all: 'Poori glossary',
   entries: {

@@ -4,6 +4,7 @@ export const hi: GlossaryMessages = {
   filter: 'शब्द खोजिए',
   found: ({ n, of }) => (n === 0 ? 'ऐसा कुछ नहीं मिला। छोटा शब्द लिखिए।' : `${of} में से ${n} शब्द`),
   source: 'स्रोत:',
+  watch: 'रन में:',
   show: 'चलाकर देखिए',
   all: 'पूरी शब्दावली',
   entries: {

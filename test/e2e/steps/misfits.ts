@@ -294,6 +294,8 @@ function look(): string[] {
   };
 
   const boxOf = (control: Element): Box => {
+    // The box of a link that wraps would include its neighbours.
+    if (control.matches('[data-term]')) return control.getClientRects()[0]!;
     const label = control.closest('label');
     const [own, all] = [control, label ?? control].map((one) => one.getBoundingClientRect());
     return {

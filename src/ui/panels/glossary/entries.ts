@@ -36,7 +36,11 @@ const BY = {
 } as const satisfies Record<string, Source>;
 
 const ISLAND = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
-const cut = (at: number): Intervention => ({ kind: 'cut', at: seconds(at), fibres: ISLAND });
+const cut = (at: number, fibres = ISLAND): Intervention => ({
+  kind: 'cut',
+  at: seconds(at),
+  fibres,
+});
 const heal = (at: number): Intervention => ({ kind: 'heal', at: seconds(at), fibres: ISLAND });
 const crash: Intervention = { kind: 'crash', at: seconds(2), host: 'bkc' };
 const toAp: Intervention = { kind: 'switch', at: seconds(4), service: 'main', mode: 'ap' };
@@ -45,13 +49,19 @@ const TRAFFIC = { 'crowd.size': 12 };
 const ALL_FIVE = { ...TRAFFIC, 'services.main.read': 5, 'services.main.write': 5 };
 const NO_HINTS = { 'services.main.dynamo.hintedHandoff': false };
 const NO_ROUNDS = { 'services.main.dynamo.antiEntropyInterval': 0 };
-const withBug = (bug: string) => ({ 'services.main.raft.bug': bug });
+/** With CheckQuorum the old leader would step down before anybody saw two. */
+const BUG = {
+  'services.main.raft.bug': 'majority-of-reachable',
+  'services.main.raft.checkQuorum': false,
+};
 
 const BOTH_PAY = [cut(1.5), pay(3, 'asha', 400), pay(3.2, 'ravi', 300)];
 const STALE = [cut(1.5), pay(3, 'asha', 400), read(3.2, 'ravi')];
 const MISSED = [cut(1.5), pay(3, 'asha', 400), heal(4)];
 const BUSY = mumbai('cp', [cut(4)], TRAFFIC);
-const TWO_LEADERS = mumbai('cp', BOTH_PAY, withBug('majority-of-reachable'));
+/** Leaves the leader with Andheri alone. */
+const AROUND_LEADER = ['mahim-causeway', 'dadar-sion-rail', 'sion-panvel-bridge', 'airoli'];
+const TWO_LEADERS = mumbai('cp', [cut(1.5, AROUND_LEADER), ...BOTH_PAY.slice(1)], BUG);
 const AFTER = seconds(4);
 
 // prettier-ignore

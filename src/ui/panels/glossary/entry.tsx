@@ -39,7 +39,9 @@ export function Entry({ says, term }: EntryProps) {
       </p>
       {example && watch !== undefined && (
         <p className="glossary-example">
-          <span>{watch}</span>
+          <span>
+            <b>{says.watch}</b> {watch}
+          </span>
           <button
             type="button"
             className="button"

@@ -9,7 +9,6 @@ import { CURTAIN, OPENING_SCENARIO, OPENING_SEED } from '../../../store/run/firs
 import { GALLERY } from '../../../store/run/gallery.ts';
 import type { Panel } from '../../../store/state/state.ts';
 import type { ShellContext } from '../../base/context.ts';
-import { openSystem } from '../systems/open-system.ts';
 import { show } from '../systems/show.ts';
 
 export type Example =
@@ -60,8 +59,14 @@ export function openExample(shell: ShellContext, example: Example, watch: string
   } else if ('system' in example) {
     const { tries } = GALLERY.find(({ scenario }) => scenario.name === example.system)!;
     const one = tries.find(({ id }) => id === example.try)!;
-    openSystem(app, example.system);
-    show(shell, one);
+    app.actions.openStage(example.system);
+    // A try starts from the system's own run, once the worker has it on screen.
+    const stop = app.store.subscribe(({ run, scenario, replaying }) => {
+      const isWanted = run.scenario === example.system;
+      if (isWanted && (scenario.name !== example.system || replaying !== null)) return;
+      stop();
+      if (isWanted) show(shell, one);
+    });
   } else {
     const { run, from = CURTAIN, panel, branches = [] } = example;
     const link = encodeLink({ run, playhead: from, branches });

@@ -45,7 +45,7 @@ function Glossary({ says }: { readonly says: GlossaryMessages }) {
   const terms = matching(says, filter);
   return (
     <Panel title={navigation.glossary}>
-      <label className="field">
+      <label className="field glossary-filter">
         {says.filter}
         <input
           type="search"

@@ -1,0 +1,37 @@
+/** The glossary by its address, and an entry opened from a term. */
+import { en as says } from '../../src/words/glossary/en.ts';
+import { findings, withAxe } from './steps/axe.ts';
+import { expect, test } from './steps/test.ts';
+
+test('an entry opens over the reader’s place, Back returns there, and its run opens', async ({
+  page,
+}) => {
+  await page.goto('/?glossary=quorum');
+  const panel = page.getByRole('dialog', { name: 'Glossary' });
+  await expect(page).toHaveURL(/\?glossary=quorum#1\./);
+  await page.reload();
+  const link = panel.getByRole('link', { name: 'partition', exact: true });
+  await link.focus();
+  await withAxe(page);
+  expect(await findings(page)).toEqual([]);
+
+  await page.keyboard.press('Enter');
+  const entry = page.getByRole('dialog', { name: /^Network partition/ });
+  await expect(entry).toBeVisible();
+  expect(await findings(page)).toEqual([]);
+  await page.goBack();
+  await expect(entry).toHaveCount(0);
+  await expect(link).toBeFocused();
+
+  await page.keyboard.press('Enter');
+  await entry.getByRole('button', { name: says.show }).click();
+  await expect(page.getByText(says.entries.partition[2]!)).toBeVisible();
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await expect(page.getByRole('link', { name: 'Latency' })).toHaveCSS(
+    'text-decoration-style',
+    'dotted',
+  );
+  await page.goBack();
+  await expect(panel).toBeVisible();
+  await expect(page).toHaveURL(/\?glossary=quorum#/);
+});
