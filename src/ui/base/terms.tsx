@@ -82,6 +82,9 @@ function TermLink({ term, text }: { readonly term: Term; readonly text: string }
   );
 }
 
+/** Where a component's text may end up: in a control, or on paper. */
+const UNLINKED = 'button, label, summary, .handout';
+
 let isDue = false;
 
 function relinkSoon(): void {
@@ -103,7 +106,7 @@ function relink(): void {
     const isRepeat = earlier.some((it) => it.dataset['term'] === term && isShown(it));
     screens.set(within, [...earlier, one]);
     if (one.localName !== 'a' || one === document.activeElement) continue;
-    if (isRepeat || one.closest('button, label, summary')) one.removeAttribute('href');
+    if (isRepeat || one.closest(UNLINKED)) one.removeAttribute('href');
     else if (!one.hasAttribute('href')) one.setAttribute('href', `?${PAGES.glossary}=${term}`);
   }
 }

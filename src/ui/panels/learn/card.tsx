@@ -61,6 +61,5 @@ export function Card({ tongue, open }: Spoken & { readonly open?: (system: strin
         ))}
       </dl>
     </div>,
-    open !== undefined,
   );
 }

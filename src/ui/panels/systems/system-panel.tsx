@@ -63,10 +63,10 @@ function Told({ says, system, gallery }: Place) {
   const numbers = useNumbers();
   const shown = useScreen(({ showing }) => showing);
   const told = (shown?.over ? gallery.tries[shown.id]?.came : undefined) ?? gallery.end;
-  return linkTerms(
+  return (
     <>
       <h3>{says.soFar}</h3>
-      <p className="panel-lead system-end">{numbers && told(numbers)}</p>
+      <p className="panel-lead system-end">{numbers && linkTerms(told(numbers))}</p>
       <h3>{says.tries}</h3>
       <ol className="plain-list system-tries">
         {system.tries.map((one) => (
@@ -90,7 +90,7 @@ function Told({ says, system, gallery }: Place) {
           ))}
         </tbody>
       </table>
-    </>,
+    </>
   );
 }
 
