@@ -5,9 +5,10 @@ import type { Happening, Micros, RaftInside, Run, Simulation } from '../../src/e
 import { playerOf } from '../../src/store/lesson/player.ts';
 import { GALLERY } from '../../src/store/run/gallery.ts';
 import { mistakesIn } from '../../src/store/run/broken.ts';
+import { seconds } from '../../src/store/run/small-runs.ts';
 import { createScreen } from '../../src/ui/base/screen.ts';
 import { ENTRIES } from '../../src/ui/panels/glossary/entries.ts';
-import { openExample, seconds } from '../../src/ui/panels/glossary/examples.ts';
+import { openExample } from '../../src/ui/panels/glossary/examples.ts';
 import { en } from '../../src/words/en.ts';
 import { TERMS } from '../../src/words/glossary/terms.ts';
 import type { Term } from '../../src/words/glossary/terms.ts';
@@ -225,7 +226,7 @@ const SHOWS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof show
   breaker: ({ now }) => {
     const simulation = now();
     expect(outcomes(simulation)).toEqual(['meera failed']);
-    expect(simulation.hands[0]!.finishedAt! - simulation.hands[0]!.invokedAt).toBeLessThan(
+    expect(simulation.hands[0]!.finishedAt - simulation.hands[0]!.invokedAt).toBeLessThan(
       seconds(0.5),
     );
     expect(numbers(simulation)['turnedAway']).toBeGreaterThan(0);

@@ -1,7 +1,7 @@
 /** What is the same in every language: each term's name, its source, and the run that shows it. */
 import type { Intervention } from '../../../engine/index.ts';
+import { mumbai, pay, read, seconds } from '../../../store/run/small-runs.ts';
 import type { Term } from '../../../words/glossary/terms.ts';
-import { mumbai, pay, read, seconds } from './examples.ts';
 import type { Example } from './examples.ts';
 
 type Source = readonly [authors: string, title: string, year: number];

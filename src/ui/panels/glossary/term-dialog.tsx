@@ -16,7 +16,7 @@ export const withWords = async (language: WordsLanguage) => ({
 function TermDialog({ says, term }: EntryProps) {
   const { app, screen, words } = useShell();
   const dialog = useRef<HTMLDialogElement>(null);
-  const heading = useRef<HTMLHeadingElement>(null);
+  const heading = `term-${term}`;
   const close = (): void => screen.setState({ term: null });
   useEffect(() => {
     const opener = document.activeElement;
@@ -40,20 +40,20 @@ function TermDialog({ says, term }: EntryProps) {
     };
   }, [app, screen]);
   // A term in the definition replaces the entry, and takes the focused link with it.
-  useEffect(() => heading.current?.focus(), [term]);
+  useEffect(() => document.getElementById(heading)?.focus(), [heading]);
   return (
     // A click on the backdrop lands on the dialog itself.
     // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions
     <dialog
       ref={dialog}
       className="term-dialog"
-      aria-labelledby="term-name"
+      aria-labelledby={heading}
       onClose={close}
       onClick={({ target }) => target === dialog.current && close()}
     >
       <div key={term}>
         <header role="none">
-          <h2 id="term-name" ref={heading} tabIndex={-1}>
+          <h2 id={heading} tabIndex={-1}>
             <Name says={says} term={term} />
           </h2>
           <button type="button" className="tool" aria-label={words.buttons.close} onClick={close}>
