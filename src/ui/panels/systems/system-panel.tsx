@@ -8,6 +8,7 @@ import type { GallerySays } from '../../../words/system.ts';
 import { useActions, useApp, useScreen, useShell, useWords } from '../../base/context.ts';
 import { usePanelPart } from '../../base/late.ts';
 import { Panel } from '../../base/panel/panel.tsx';
+import { linkTerms } from '../../base/terms.tsx';
 import { enterRoom } from '../room/room.ts';
 import { show } from './show.ts';
 import { useNumbers } from './use-said.ts';
@@ -65,7 +66,7 @@ function Told({ says, system, gallery }: Place) {
   return (
     <>
       <h3>{says.soFar}</h3>
-      <p className="panel-lead system-end">{numbers && told(numbers)}</p>
+      <p className="panel-lead system-end">{numbers && linkTerms(told(numbers))}</p>
       <h3>{says.tries}</h3>
       <ol className="plain-list system-tries">
         {system.tries.map((one) => (
@@ -103,7 +104,7 @@ function TryRow({ says, gallery, one }: Omit<Place, 'system'> & { readonly one: 
     <li>
       <span>
         <b>{title}</b>
-        <small>{see}</small>
+        <small>{linkTerms(see)}</small>
       </span>
       <button
         type="button"

@@ -1,0 +1,32 @@
+/** The kinds of run that show a term, and how each is opened. */
+import { playerOf } from '../../../store/lesson/player.ts';
+import { builtInLesson } from '../../../store/lesson/talks.ts';
+import { GALLERY } from '../../../store/run/gallery.ts';
+import { openSmallRun } from '../../../store/run/small-runs.ts';
+import type { SmallRun } from '../../../store/run/small-runs.ts';
+import type { ShellContext } from '../../base/context.ts';
+import { show } from '../systems/show.ts';
+
+export type Example =
+  | { readonly lesson: string; readonly step: number }
+  | { readonly system: string; readonly try: string }
+  | SmallRun;
+
+/** `watch`: told over the map; a lesson and a system have captions of their own. */
+export function openExample(shell: ShellContext, example: Example, watch: string): void {
+  const { app } = shell;
+  if ('lesson' in example) {
+    playerOf(app).start({ lesson: builtInLesson(example.lesson)!, step: example.step });
+  } else if ('system' in example) {
+    const { tries } = GALLERY.find(({ scenario }) => scenario.name === example.system)!;
+    const one = tries.find(({ id }) => id === example.try)!;
+    app.actions.openStage(example.system);
+    // A try starts from the system's own run, once the worker has it on screen.
+    const stop = app.store.subscribe(({ run, scenario, replaying }) => {
+      const isWanted = run.scenario === example.system;
+      if (isWanted && (scenario.name !== example.system || replaying !== null)) return;
+      stop();
+      if (isWanted) show(shell, one);
+    });
+  } else openSmallRun(app, example, watch);
+}
