@@ -1,5 +1,7 @@
 /** In front of a class: the page waits for whoever explains, and a clicker leads through all of it. */
 import type { Locator, Page } from '@playwright/test';
+import { stopsOf } from '../../src/store/lesson/talks.ts';
+import { loadLearn } from '../../src/words/load-learn.ts';
 import { LANGUAGES } from '../../src/words/load.ts';
 import type { WordsLanguage } from '../../src/words/load.ts';
 import { fragmentOf, runOf } from './run-by-link.ts';
@@ -109,6 +111,47 @@ test('a clicker leads through free play: on, back, dark, and light again @prove'
   await expect(on.chip({ page }, 'south')).toBeVisible();
   await page.getByRole('button', { name: 'Leave room view' }).click();
   await expect(page.locator('html[data-room]')).toHaveCount(0);
+});
+
+test('a clicker alone leads through the 20-minute talk, from the definitions to the card @prove', async ({
+  page,
+}) => {
+  test.setTimeout(240_000);
+  const { hall, card, bet, lesson: says } = await loadLearn('en');
+  const stops = stopsOf(20);
+  const intro = page.getByRole('dialog', { name: hall.intro });
+  const end = page.getByRole('dialog', { name: card.title });
+  const isAt = (n: number) =>
+    expect(page.locator('.lesson-where')).toContainText(`· ${says.where({ n, of: stops.length })}`);
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto('/?learn');
+  await page.getByRole('button', { name: hall.title }).click();
+  await page.getByRole('button', { name: hall.start }).click();
+  for (const key of ['PageUp', null]) {
+    for (const line of [...Object.values(card.letters).flat(), hall.begin])
+      await expect(intro.getByText(line).first()).toBeInViewport({ ratio: 1 });
+    await page.keyboard.press('PageDown');
+    await expect(intro).toBeHidden();
+    await isAt(1);
+    if (key) await page.keyboard.press(key);
+  }
+  for (const [index, { lesson, step }] of stops.entries()) {
+    await isAt(index + 1);
+    const { gate, bet: asked } = lesson.steps[step]!;
+    if (asked) await expect(page.locator('.lesson-options')).toBeInViewport({ ratio: 1 });
+    if (asked || gate) await page.keyboard.press('PageDown');
+    if (asked) await expect(page.getByText(bet.runSays)).toBeInViewport({ timeout: 60_000 });
+    await expect(page.locator('.lesson-on')).not.toHaveText(says.skip, { timeout: 60_000 });
+    // After a gate the remark on its outcome follows without a press.
+    const where = await page.locator('.lesson-where').innerText();
+    if (where.includes(`· ${index + 1} `)) await page.keyboard.press('PageDown');
+  }
+  await expect(end).toContainText(card.choice);
+  await expect(async () => {
+    await page.keyboard.press('PageDown');
+    await expect(end.getByText('PACELC')).toBeInViewport({ timeout: 500 });
+  }).toPass();
+  await expect(room(page)).toHaveCount(1);
 });
 
 const BEGINNINGS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {

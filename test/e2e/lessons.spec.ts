@@ -155,28 +155,45 @@ test('a lesson made on the page is opened on a phone, in Hindi @prove', async ({
   await context.close();
 });
 
-test('the handout is one sheet, and the teacher’s copy a page more @prove', async ({ page }) => {
-  await page.goto('/?learn');
-  await page.evaluate(() => {
-    window.print = () => document.body.setAttribute('data-printed', '');
+for (const language of ['en', 'hi-Latn', 'hi'] as const) {
+  test(`the handout is one A4 sheet, and the teacher’s copy a page more, in ${language} @prove`, async ({
+    page,
+  }) => {
+    const { hall, lessons } = await loadLearn(language);
+    await speak(page, language, true);
+    await page.goto('/?learn');
+    await page.evaluate(() => {
+      window.print = () => document.body.setAttribute('data-printed', '');
+    });
+    await button(page, hall.title).click();
+    for (const n of [20, 45]) {
+      await page.getByLabel(hall.minutes({ n })).check();
+      for (const [name, pages] of [
+        [hall.print, 2],
+        [hall.printOwn, 3],
+      ] as const) {
+        await button(page, name).click();
+        await page
+          .locator('body[data-printed]')
+          .evaluate((body) => body.removeAttribute('data-printed'));
+        const pdf = await page.pdf({ preferCSSPageSize: true });
+        const widths = [...pdf.toString('latin1').matchAll(/\/MediaBox \[0 0 ([\d.]+)/g)];
+        // A4 is 595 points wide.
+        expect(widths.map(([, width]) => Math.round(Number(width)))).toEqual(
+          Array(pages).fill(595),
+        );
+      }
+    }
+    await expect(
+      page.locator('.handout li', { hasText: lessons.pending.whatDoesRaviSee }),
+    ).toContainText(/₹400 seed 7 · hash \w{8}/);
+    const address = (await page.locator('.handout code').first().textContent())!;
+    expect(address).toMatch(/\/#always-5$/);
+    await page.goto('about:blank');
+    await page.goto(`/${new URL(address).hash}`);
+    await expect(page.locator('.lesson-caption')).toHaveText(lessons.always.loseOne);
   });
-  await button(page, 'For my class').click();
-  await page.getByLabel('45 min').check();
-  for (const [name, pages] of [
-    ['Print the handout', 2],
-    ['Print the teacher’s copy', 3],
-  ] as const) {
-    await button(page, name).click();
-    await page
-      .locator('body[data-printed]')
-      .evaluate((body) => body.removeAttribute('data-printed'));
-    const pdf = await page.pdf({ preferCSSPageSize: true });
-    expect(pdf.toString('latin1').match(/\/Type\s*\/Page\b/g)).toHaveLength(pages);
-  }
-  await expect(page.locator('.handout li', { hasText: 'What will Ravi see?' })).toContainText(
-    /₹400 seed 7 · hash \w{8}/,
-  );
-});
+}
 
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
   for (const lesson of LESSONS) {

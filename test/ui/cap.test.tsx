@@ -56,8 +56,8 @@ describe('the letters', () => {
     await openHouse({ free: true });
     const card = await openCard();
     expect(shownOf(card, 'Consistency')).toBe('This run: no answers yet.');
-    expect(shownOf(card, 'Availability')).toBe('This run: nobody asked yet.');
-    expect(shownOf(card, 'Partition tolerance')).toBe('This run: nobody is cut off now.');
+    expect(shownOf(card, 'Availability')).toBe('This run: no requests yet.');
+    expect(shownOf(card, 'Partition tolerance')).toBe('This run: no partition now.');
   });
 
   it('show what the run gave up: an answer under one rule, the one story under the other', async () => {
@@ -65,12 +65,12 @@ describe('the letters', () => {
     const { answered, closed } = house.state().slice.formal.total;
     expect([answered, closed]).toEqual([1, 2]);
     const card = await openCard();
-    expect(shownOf(card, 'Consistency')).toBe('This run: yes, the one answer fits.');
-    expect(shownOf(card, 'Availability')).toBe('This run: no, 1 of 2 questions got no answer.');
+    expect(shownOf(card, 'Consistency')).toBe('This run: yes, the one answer is consistent.');
+    expect(shownOf(card, 'Availability')).toBe('This run: no, 1 of 2 requests got no answer.');
     expect(shownOf(card, 'Partition tolerance')).toMatch(
-      /cut now, into (South and North|North and South)\.$/,
+      /partitioned into (South and North|North and South)\.$/,
     );
-    fireEvent.click(within(card).getByRole('button', { name: /1 of 2 questions/ }));
+    fireEvent.click(within(card).getByRole('button', { name: /1 of 2 requests/ }));
     const behind = screen.getByRole('dialog', { name: 'The operations behind it' });
     expect(within(behind).getAllByRole('row')).toHaveLength(3);
     fireEvent.click(within(behind).getByRole('button', { name: 'Close' }));
@@ -79,7 +79,7 @@ describe('the letters', () => {
     house.settle();
     const after = await openCard();
     expect(shownOf(after, 'Consistency')).toBe('This run: no, 1 violation in 2 answers.');
-    expect(shownOf(after, 'Availability')).toBe('This run: yes, 2 questions, each answered.');
+    expect(shownOf(after, 'Availability')).toBe('This run: yes, 2 requests, each answered.');
   });
 });
 

@@ -2,22 +2,18 @@
 import { act, cleanup, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import { LESSONS } from '../../src/engine/index.ts';
-import type { Lesson } from '../../src/engine/index.ts';
 import { LANGUAGES, encodeLink } from '../../src/share/link.ts';
 import { keptDraft } from '../../src/store/lesson/kept.ts';
 import { fragmentOf } from '../../src/store/lesson/links.ts';
 import { draftOf } from '../../src/store/lesson/maker.ts';
-import { playerOf } from '../../src/store/lesson/player.ts';
 import { builtInLesson, stopsOf } from '../../src/store/lesson/talks.ts';
 import { SYSTEMS } from '../../src/store/run/systems.ts';
-import type { Language } from '../../src/store/state/state.ts';
 import { SHOWN_BY } from '../../src/ui/panels/learn/interview-panel.tsx';
 import { loadLearn } from '../../src/words/load-learn.ts';
 
 import { EXAMPLE, lessonOf } from '../lesson/example.ts';
-import { examinerHere } from '../lesson/examiner.ts';
 import solutions from '../lesson/solutions.json' with { type: 'json' };
-import { openHouse } from './house.tsx';
+import { oneButton, openClass } from './open-class.ts';
 import { ISLAND, ms, pay, runOf } from './runs.ts';
 
 vi.setConfig({ testTimeout: 180_000 });
@@ -26,46 +22,8 @@ const PROVE = Boolean(process.env['PROVE']);
 const SOON = { timeout: 60_000 };
 const button = (name: string | RegExp) => screen.getByRole('button', { name });
 const click = (name: string | RegExp) => fireEvent.click(button(name));
-const oneButton = () => document.querySelector<HTMLElement>('.lesson-on')!;
 const said = () => document.querySelector('.lesson-said')?.textContent;
 const press = (key: string) => fireEvent.keyDown(document.activeElement!, { key });
-
-async function openClass(
-  options: { language?: Language; fragment?: string; seeds?: boolean } = {},
-) {
-  const { seeds, ...rest } = options;
-  const { open, work } = examinerHere(seeds);
-  const house = await openHouse({
-    ...rest,
-    free: options.fragment === undefined,
-    prepare: ({ app }) => void playerOf(app, open),
-  });
-  const { app } = house.theatre;
-  const player = playerOf(app);
-  const now = () => player.store.getState();
-  /** Lets the page, its worker and the examiner finish what they have begun. */
-  const settle = async () => {
-    await act(() => vi.dynamicImportSettled());
-    house.settle();
-    act(work);
-    await act(() => vi.dynamicImportSettled());
-  };
-  /** To the end of the step that is playing, as the one button skips there. */
-  const skip = () => {
-    if (now().phase !== 'playing') return;
-    fireEvent.click(oneButton());
-    const { visit } = now();
-    house.until(() => now().phase !== 'playing' || now().visit !== visit);
-    act(work);
-  };
-  const start = async (lesson: Lesson, step = 0, talk = 0) => {
-    act(() => player.start({ lesson, step }, talk));
-    await settle();
-  };
-  await settle();
-  await settle();
-  return { house, app, player, now, settle, skip, start, says: await loadLearn(house.language) };
-}
 
 const pending = builtInLesson('pending')!;
 
@@ -154,12 +112,12 @@ describe('an exercise', () => {
     const { settle, start } = await openClass();
     await start(builtInLesson('refuse')!, 4);
     const line = () => screen.getByRole('listitem').textContent;
-    expect(line()).toBe('Not met: Copies on the largest side: 5 (goal: at most 2)');
+    expect(line()).toBe('Not met: Replicas on the largest side: 5 (goal: at most 2)');
     for (const side of ['South Mumbai', 'Navi Mumbai']) {
       click(`Cut off: ${side}`);
       await settle();
     }
-    expect(line()).toBe('Met: Copies on the largest side: 2 (goal: at most 2)');
+    expect(line()).toBe('Met: Replicas on the largest side: 2 (goal: at most 2)');
     expect(screen.getByText('Solved.')).toBeVisible();
     click('Undo');
     await settle();
@@ -241,12 +199,15 @@ describe('an exercise', () => {
         answer('Delhi tells Ravi', second);
         const worlds = [...document.querySelectorAll('.lesson-worlds button')];
         return worlds
-          .map(({ textContent }) => textContent.match(/[CA](?= is lost)/g)?.join('') ?? '-')
+          .map(
+            ({ textContent }) =>
+              textContent.match(/[CA](?=(?:onsistency|vailability) is lost)/g)?.join('') ?? '-',
+          )
           .join(' ');
       }),
     );
     expect(lost).toEqual(['C -', '- C', 'A A', 'A -', 'CA C', 'A A']);
-    expect(screen.getByText('None is without fault.')).toBeVisible();
+    expect(screen.getByText('None keeps both C and A.')).toBeVisible();
   });
 
   it('plays such answers on the map, in either world, and keeps them in the link', async () => {
@@ -375,12 +336,12 @@ it('a teacher makes a lesson of her run, and a pupil opens it in another languag
 it('a lesson’s acts can be added and removed in its form', async () => {
   const { house, app, settle } = await openClass();
   act(() => app.actions.openPanel('maker'));
-  const add = within(await screen.findByRole('group', { name: 'Add an act' }, SOON));
+  const add = within(await screen.findByRole('group', { name: 'Add an action' }, SOON));
   for (const name of [
     'Cut off: South Mumbai',
     'Asha: pay ₹400',
     'Ravi: check',
-    'Remove the last act',
+    'Remove the last action',
   ]) {
     fireEvent.click(add.getByRole('button', { name }));
     await settle();
@@ -399,12 +360,17 @@ it('a lesson’s acts can be added and removed in its form', async () => {
   expect(screen.getByRole('alert')).toHaveTextContent('also holds before anybody has asked');
 });
 
-it('a clicker leads through a talk, from lesson to lesson, to the card', async () => {
+it('a clicker leads through a talk, from the definitions and from lesson to lesson to the card', async () => {
   const { house, now, settle } = await openClass();
   act(() => house.theatre.app.actions.openPanel('hall'));
   fireEvent.click(await screen.findByLabelText('10 min', {}, SOON));
   click('Start on the projector');
   await settle();
+  await settle();
+  expect(
+    await screen.findByRole('dialog', { name: 'CAP: three terms first' }, SOON),
+  ).toHaveTextContent(/Consistency.*Linearizability.*Availability.*Partition tolerance/);
+  press('PageDown');
   await settle();
   const seen = new Set<string>();
   for (let presses = 0; presses < 40 && house.state().panel === null; presses++) {

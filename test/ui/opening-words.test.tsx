@@ -46,31 +46,31 @@ describe('the opening', () => {
     const house = await openHouse();
     const said = captions(house);
     expect(said.get('hello')).toBe(
-      'One family wallet. Two phones. Five data centres keep the same number.',
+      'One wallet, two phones, five replicas. Each replica is a copy of the data.',
     );
-    expect(said.get('agree')).toBe('Asha pays ₹100. The copies agree. Ravi sees ₹500.');
+    expect(said.get('agree')).toBe('Asha pays ₹100. The replicas agree. Ravi sees ₹500.');
     expect(said.get('cut')).toBe('Now cut South Mumbai off. Drag across the three glowing cables.');
     expect(said.get('parted')).toMatch(
-      /^Nothing crosses now\. Three of five can still decide\. Two cannot\./,
+      /^Nothing crosses: a network partition\. Three of five, a majority, can still decide\. Two cannot\./,
     );
     expect(said.get('ask')).toBe('Asha is in the south. Let her pay.');
     expect(said.get('refused')).toBe(
-      'Refused: Nariman Point cannot ask a majority, so it will not guess. Right, or nothing. (Engineers call this CP.)',
+      'Refused: Nariman Point cannot reach a majority, so it will not guess. (This mode is CP: refuse rather than be wrong.)',
     );
     expect(said.get('decided')).toBe(
-      'Ravi’s ₹300 is paid: the north has three of five copies, enough to decide.',
+      'Ravi’s ₹300 is paid: the north has three of five replicas, a majority.',
     );
-    expect(said.get('rule')).toBe('Same cut, same taps. What if it always answered?');
-    expect(said.get('replay')).toBe('Same network. Only the rule changed.');
+    expect(said.get('rule')).toBe('Same partition, same taps. What if it always answered?');
+    expect(said.get('replay')).toBe('Same network. Only the mode changed.');
     expect(said.get('verdict')).toBe(
-      'Each side answered alone, and both were told yes. (Engineers call this AP.)',
+      'Each side said yes on its own: a violation of consistency. (This mode is AP: always answer.)',
     );
     expect(said.get('settled')).toBe(
-      'The copies settle on ₹200. Asha’s ₹400 was confirmed, then overwritten.',
+      'Last write wins: the replicas settle on ₹200. Asha’s ₹400 was confirmed, then overwritten.',
     );
     expect(board()).toContain('₹700 was paid from ₹500.');
     expect(await screen.findByRole('dialog')).toHaveTextContent(
-      'While the network is cut you can have every question answered, or every answer right. Not both. That is CAP.',
+      'In a network partition you can have every answer right (CP), or every request answered (AP). Not both. That is CAP.',
     );
   });
 
@@ -86,6 +86,17 @@ describe('the opening', () => {
     expect(said.get('settled')).toContain('₹400');
     expect(board()).toContain(verdict.paidFrom({ paid: 700, had: 500 }));
     expect(new Set(said.values()).size).toBeGreaterThanOrEqual(10);
+    const all = [...said.values(), (await screen.findByRole('dialog')).textContent].join(' ');
+    const terms =
+      'replica,partition,leader,majority,mode,CP,AP,violation,linearizable,last write wins';
+    expect(
+      terms
+        .split(',')
+        .filter(
+          (term) =>
+            !new RegExp(term, 'i').test(`${all} ${opening.agreePays({ payer: '', amount: 1 })}`),
+        ),
+    ).toEqual([]);
   });
 
   it('shows the refusal on the ticket, and the one order that fits', async () => {

@@ -136,7 +136,7 @@ test('the opening says that a refused first payment failed, and that a silent on
   };
   const first = pay(ms(20), 'asha', 100);
   expect(said({ interventions: [first] }, ms(100))).toBe(
-    'Asha pays ₹100. The leader asks the other copies.',
+    'Asha pays ₹100. The leader asks the other replicas.',
   );
   expect(said({ interventions: [first] }, ms(500))).toBe(
     'Asha’s payment was refused. Nothing was paid.',

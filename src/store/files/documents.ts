@@ -15,6 +15,7 @@ import type { Link, LinkProblem } from '../../share/link.ts';
 import { CURTAIN } from '../run/first-run.ts';
 import { RUN_END } from '../run/pacing.ts';
 import type { Notice, State, TextFile } from '../state/state.ts';
+import { readShortFragment } from './short-address.ts';
 
 export interface Refusal {
   readonly ok: false;
@@ -64,6 +65,8 @@ function nameAt(data: unknown, path: string): string | null {
 const NAME_TOLD = 40;
 
 export function openFragment(fragment: string): Opened {
+  const link = readShortFragment(fragment);
+  if (link) return { ok: true, link };
   const read = decodeLink(fragment);
   if (!read.ok) return refusal('link', read.problem);
   // Beyond the end there is nothing to show, and simulating so far would never come to rest.

@@ -11,11 +11,12 @@ import type { OpenExaminer } from '../../worker/trial/client.ts';
 import { OPENING_SCENARIO } from '../run/first-run.ts';
 import type { App } from '../state/app.ts';
 import type { LessonPlace, State } from '../state/state.ts';
+import { Finished } from './finished.ts';
 import { CLOSED, UNTRIED, isSpaceTried, stepOf } from './progress.ts';
 import type { Progress, Unplayable } from './progress.ts';
 import { inquire } from './questions.ts';
 import { referee } from './referee.ts';
-import { NUMBERED, builtInLesson, stopsOf } from './talks.ts';
+import { NUMBERED, builtInLesson, closingPanel, stopsOf } from './talks.ts';
 import type { Stop } from './talks.ts';
 
 function lessonAt({ of }: LessonPlace): Parsed<Lesson> {
@@ -47,6 +48,7 @@ const needsTime = ({ exercise }: LessonStep): boolean =>
 export class Player {
   readonly store: StoreApi<Progress> = createStore<Progress>(() => CLOSED);
   readonly open: OpenExaminer;
+  readonly finished: Finished;
   private readonly app: App;
   /** What this player has put into the application's state; any other came with a link. */
   private place: LessonPlace | null = null;
@@ -62,6 +64,7 @@ export class Player {
   constructor(app: App, open: OpenExaminer) {
     this.app = app;
     this.open = open;
+    this.finished = new Finished(app.storage);
     app.store.subscribe((now, before) => this.hear(now, before));
     queueMicrotask(() => this.arrive());
   }
@@ -113,6 +116,7 @@ export class Player {
     const here = stops.findIndex((stop) => stop.lesson === lesson && stop.step === step);
     if (here >= 0) return stops[here + direction] ?? null;
     if (lesson.steps[step + direction]) return { lesson, step: step + direction };
+    if (closingPanel(lesson, talk) === 'recap') return null;
     const next =
       direction > 0 && NUMBERED.includes(lesson) && NUMBERED[NUMBERED.indexOf(lesson) + 1];
     return next ? { lesson: next, step: 0 } : null;
@@ -186,8 +190,10 @@ export class Player {
       this.app.actions.beginEntry();
       this.take(stop.lesson, this.now.talk);
       this.go(stop.step, isAfter && isRemark(step) && !step.holds);
-    } else if (direction < 0) this.again();
-    else if (typeof this.place?.of === 'string') this.app.actions.openPanel('card');
+    } else if (direction < 0 && this.now.talk > 0) this.app.actions.openPanel('intro');
+    else if (direction < 0) this.again();
+    else if (typeof this.place?.of === 'string')
+      this.app.actions.openPanel(closingPanel(this.now.lesson!, this.now.talk));
     else this.leave();
   }
 
@@ -251,6 +257,7 @@ export class Player {
     const step = stepOf(this.now)!;
     const { exercise } = step;
     const next = this.beside(1);
+    this.finished.record(this.now);
     this.store.setState({ phase: 'over' });
     const isFree = exercise !== undefined && !exercise.answers;
     app.store.setState({

@@ -11,18 +11,22 @@ export const builtInLesson = (id: string): Lesson | undefined =>
 /** The introduction with bets is for halls; alone, people have seen it already. */
 export const NUMBERED: readonly Lesson[] = LESSONS.filter(({ id }) => id !== 'story');
 
+/** “Start here”: these lessons, then a recap. */
+export const BEGINNER_PATH = NUMBERED.slice(0, 3);
+
 /** The rows of the teacher's sheet, with their minutes in each talk; 0: left out. */
 export const SHEET = [
+  { id: 'intro', lesson: null, steps: [], minutes: [1, 2, 2] },
   { id: 'cut', lesson: 'story', steps: [0, 1], minutes: [2, 2, 3] },
   { id: 'pay', lesson: 'story', steps: [2], minutes: [2, 2, 3] },
   { id: 'repair', lesson: 'story', steps: [3, 4, 5], minutes: [2, 3, 4] },
   { id: 'likes', lesson: 'likes', steps: [0, 1, 2, 4], minutes: [0, 3, 6] },
-  { id: 'pending', lesson: 'pending', steps: [0, 1, 2, 4], minutes: [0, 4, 6] },
+  { id: 'pending', lesson: 'pending', steps: [0, 1, 2, 4], minutes: [0, 3, 5] },
   { id: 'sunny', lesson: 'sunny', steps: [0, 1, 2, 3], minutes: [2, 3, 5] },
   { id: 'lose', lesson: 'always', steps: [4], minutes: [0, 0, 5] },
   { id: 'levels', lesson: 'quorum', steps: [4], minutes: [0, 0, 5] },
   { id: 'beat', lesson: 'beat', steps: [0, 1, 2, 3, 4, 5], minutes: [0, 0, 5] },
-  { id: 'card', lesson: null, steps: [], minutes: [2, 3, 3] },
+  { id: 'card', lesson: null, steps: [], minutes: [1, 2, 2] },
 ] as const;
 
 export type SheetRow = (typeof SHEET)[number];
@@ -43,3 +47,7 @@ export const stopsIn = ({ lesson, steps }: SheetRow): readonly Stop[] =>
 
 /** None of a number that is no talk. */
 export const stopsOf = (talk: number): readonly Stop[] => rowsOf(talk).flatMap(stopsIn);
+
+/** The panel that follows the last step of a built-in lesson or a talk, where no other lesson does. */
+export const closingPanel = (lesson: Lesson, talk: number): 'recap' | 'card' =>
+  talk === 0 && lesson === BEGINNER_PATH.at(-1) ? 'recap' : 'card';

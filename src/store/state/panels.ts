@@ -41,6 +41,8 @@ export const PANELS = {
   operations: { ofOneRun: true },
   series: { ofOneRun: true, modeless: true },
   card: {},
+  intro: {},
+  recap: {},
   interview: {},
   hall: {},
   maker: {},

@@ -3,7 +3,7 @@ interface Named {
   readonly name: string;
 }
 
-/** What each reading is called, and what it counts. `name`: the person, place or promise it is about. */
+/** What each reading is called, and what it counts. `name`: the person, place or invariant it is about. */
 const readings = {
   says: [(p: Named) => `${p.name}’s payment`, 'What the phone was told of its last payment.'],
   sees: [(p: Named) => `${p.name} sees`, 'What the phone’s last check returned.'],
@@ -16,48 +16,54 @@ const readings = {
     'This phone’s payments that are in the newest balance, confirmed or not.',
   ],
   waitedMs: [(p: Named) => `${p.name} waited`, 'From the tap to the answer, for the last payment.'],
-  shows: [(p: Named) => `${p.name} shows`, 'What its sign shows now.'],
+  shows: [(p: Named) => `${p.name} shows`, 'The value that this replica shows on the map.'],
   missed: [
     (p: Named) => `Updates that ${p.name} lacks`,
-    'Changes that were asked for after the one its sign shows.',
+    'Writes that were requested after the one it shows.',
   ],
   answered: [
-    (p: Named) => `Answered in ${p.name}`,
+    (p: Named) => `Availability in ${p.name}`,
     'Share of the requests made there since the last cut that got an answer.',
   ],
   sold: [(p: Named) => `Sold in ${p.name}`, 'The sum of all that was confirmed there.'],
-  largestSide: [() => 'Copies on the largest side', 'Running copies that whole cables still join.'],
+  largestSide: [
+    () => 'Replicas on the largest side',
+    'Working replicas that still reach each other.',
+  ],
   deciding: [
-    () => 'Copies that can answer',
-    'Running copies that reach as many others as the rule asks for.',
+    () => 'Replicas that can answer',
+    'Working replicas that reach the quorum their mode needs.',
   ],
-  contradictions: [
-    () => 'Answers that contradict',
-    'Answers that the checker can fit into no single order.',
-  ],
-  stale: [() => 'Out-of-date answers', 'Checks that missed a change which was already confirmed.'],
-  oldestMs: [() => 'Longest out of date', 'The longest that any answer had been out of date.'],
-  lost: [() => 'Confirmed, then lost', 'Confirmed changes that no copy has any more.'],
+  contradictions: [() => 'Violations', 'Answers that no single order of operations explains.'],
+  stale: [() => 'Stale reads', 'Reads that missed a write which was already confirmed.'],
+  oldestMs: [() => 'Stalest read', 'The longest that a value had been stale when it was read.'],
+  lost: [() => 'Lost writes', 'Confirmed writes that no replica has any more.'],
   lostToClock: [
-    () => 'Lost to an earlier payment',
-    'Confirmed changes replaced by an earlier one, whose clock ran ahead.',
+    () => 'Lost to clock skew',
+    'Confirmed writes replaced by an earlier one, whose clock ran ahead.',
   ],
-  agree: [() => 'Copies agree', 'Whether all running copies hold the same.'],
+  agree: [() => 'Replicas agree', 'Whether all working replicas hold the same value.'],
   paid: [() => 'Payments confirmed', 'Payments of all phones that were told: Paid.'],
   waiting: [() => 'Phones still waiting', 'Taps that have no answer yet.'],
   placesSelling: [() => 'Places that sell', 'Places where at least one sale was confirmed.'],
   oversold: [() => 'Sold beyond the stock', 'What was confirmed beyond all there was.'],
   'write.p50Ms': [
-    () => 'A payment takes',
-    'The median of all confirmed payments, from tap to answer.',
+    () => 'Write latency (p50)',
+    'The median time from tap to answer, of all confirmed payments.',
   ],
-  'read.p50Ms': [() => 'A check takes', 'The median of all answered checks, from tap to answer.'],
-  dearerMs: [() => 'A payment takes longer by', 'Its median, less the median of the run before.'],
+  'read.p50Ms': [
+    () => 'Read latency (p50)',
+    'The median time from tap to answer, of all answered reads.',
+  ],
+  dearerMs: [() => 'Extra write latency', 'This run’s p50, less the p50 of the run before.'],
   faultless: [
-    () => 'Faultless answers',
-    'Of all six pairs of answers, those that answer everybody and fit one story in both worlds.',
+    () => 'Answers that keep C and A',
+    'Of all six pairs of answers, those that are consistent and available in both worlds.',
   ],
-  broken: [(p: Named) => `Promise “${p.name}” broken`, 'How often this run broke it.'],
+  broken: [
+    (p: Named) => `Invariant “${p.name}” broken`,
+    'How often this run broke a condition that must always hold.',
+  ],
 } satisfies Record<string, readonly [(p: Named) => string, string]>;
 
 export const en = {
@@ -128,9 +134,9 @@ export const en = {
     hint: 'Hint',
     again: 'Start again',
     means: 'What the numbers mean',
-    hands: (p: { n: number; of: number }) => `Acts: ${p.n} of at most ${p.of}`,
+    hands: (p: { n: number; of: number }) => `Actions: ${p.n} of at most ${p.of}`,
     notFree: 'This task does not allow that change. Undo it, or start again.',
-    tooMany: 'That is too many acts. Undo some, or start again.',
+    tooMany: 'That is too many actions. Undo some, or start again.',
     tryAll: (p: { n: number }) => `Try all ${p.n}`,
     allSettings: 'All settings',
     tried: (p: { n: number; solve: number }) =>
@@ -144,13 +150,13 @@ export const en = {
     refuses: 'Refuses',
     pays: (p: Named) => `If ${p.name} pays`,
     paysNot: (p: Named) => `If ${p.name} does not`,
-    sound: 'Nothing lost.',
+    sound: 'Consistent and available.',
     onMap: 'On the map',
     showIt: 'Play this world',
-    lostC: 'C is lost: no order explains that balance.',
-    lostA: (p: { names: string }) => `A is lost: a running machine refused ${p.names}.`,
+    lostC: 'Consistency is lost: no order explains that balance.',
+    lostA: (p: { names: string }) => `Availability is lost: a replica refused ${p.names}.`,
     tried: (p: { n: number; of: number }) => `Tried: ${p.n} of ${p.of}.`,
-    none: 'None is without fault.',
+    none: 'None keeps both C and A.',
   },
   menu: {
     title: 'Learn',
@@ -160,22 +166,44 @@ export const en = {
     hops: 'The introduction, one press at a time',
     file: 'Open a lesson file',
     notALesson: 'This file is no lesson.',
+    finished: 'Finished',
+    finishedOf: (p: { n: number; of: number }) => `${p.n} of ${p.of} finished`,
+  },
+  recap: {
+    title: 'Recap',
+    lead: 'You can now explain CAP. Say each of these aloud:',
+    points: [
+      ['Network partition', 'Replicas cannot reach each other. Each must refuse, or answer alone.'],
+      [
+        'CP',
+        'Only a majority answers. Every answer is linearizable, but the minority loses availability.',
+      ],
+      [
+        'AP',
+        'Every replica answers. Reads can be stale, and last write wins can lose a confirmed payment.',
+      ],
+      [
+        'CRDT',
+        'Data that merges, such as likes, loses nothing under AP. So choose for each kind of data.',
+      ],
+    ],
+    interview: 'Try the interview questions',
   },
   maker: {
     title: 'Make one from this run',
     means: 'Your cuts and taps become a lesson that you share as a link',
     empty:
-      'Acts become the steps, and there are none yet. Add some here, or close this and use the map.',
+      'Actions become the steps, and there are none yet. Add some here, or close this and use the map.',
     inLesson: 'Leave the lesson first: then the run is yours to build on.',
-    add: 'Add an act',
-    removeLast: 'Remove the last act',
+    add: 'Add an action',
+    removeLast: 'Remove the last action',
     name: 'Title',
-    lead: 'Write a sentence under each act. An act without one plays with the act before it.',
+    lead: 'Write a sentence under each action. An action without one plays with the one before it.',
     sentence: 'What you say here',
     askBefore: 'Ask before this',
     about: 'The question is about',
     question: 'Your question (optional)',
-    options: 'The options are this run’s answer, and what other rules and cuts would give.',
+    options: 'The options are this run’s answer, and what other modes and partitions would give.',
     isRight: (p: { option: string }) => `${p.option}: right in this run`,
     why: 'Why it is right (optional)',
     reply: (p: { option: string }) => `Your reply to “${p.option}” (optional)`,
@@ -196,7 +224,7 @@ export const en = {
     tryIt: 'Try it',
     save: 'Save as a file',
     tooMany: (p: { steps: number; acts: number }) =>
-      `A lesson holds ${p.steps} steps at most, and a step ${p.acts} acts.`,
+      `A lesson holds ${p.steps} steps at most, and a step ${p.acts} actions.`,
     tooLong: 'It is too long for a link. Send the file; Learn opens it.',
   },
 };

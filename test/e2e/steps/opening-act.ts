@@ -158,7 +158,7 @@ async function refusedBeats(act: Act): Promise<void> {
     await hands.saw?.('ask');
     await hands.pay();
   });
-  await test.step('refused: Nariman Point cannot ask a majority', async () => {
+  await test.step('refused: Nariman Point cannot reach a majority', async () => {
     await says(act, words.opening.refused({ place }));
     await expect(on.caption(visit)).toContainText(words.opening.engineersCp);
     await told(act, 'asha', words.outcome.failed, words.outcome.failedPay);

@@ -4,7 +4,7 @@ import type { Scenario } from '../../../engine/index.ts';
 import type { Player } from '../../../store/lesson/player.ts';
 import { isDone, stepOf } from '../../../store/lesson/progress.ts';
 import type { Progress } from '../../../store/lesson/progress.ts';
-import { builtInLesson, stopsOf } from '../../../store/lesson/talks.ts';
+import { builtInLesson, closingPanel, stopsOf } from '../../../store/lesson/talks.ts';
 import { anyBroken } from '../../../store/run/broken.ts';
 import { useActions, useApp } from '../../base/context.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
@@ -38,6 +38,7 @@ function onward(
   if (step.exercise && !isDone(progress)) return { label: says.lesson.skipTask, skips: true };
   const next = player.beside(1);
   if (next) return { label: next.lesson === lesson ? words.buttons.next : says.lesson.next };
+  if (closingPanel(lesson, progress.talk) === 'recap') return { label: says.recap.title };
   return { label: builtInLesson(lesson.id) === lesson ? says.lesson.toCard : says.lesson.finish };
 }
 

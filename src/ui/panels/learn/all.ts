@@ -1,6 +1,7 @@
 /** The panels that every learner meets: one file to fetch. */
-export { CardPanel } from './card.tsx';
+export { CardPanel, IntroPanel } from './card.tsx';
 export { CellsPanel } from './cells-panel.tsx';
 export { InterviewPanel } from './interview-panel.tsx';
 export { LearnPanel } from './learn-panel.tsx';
 export { PartsPanel } from './parts-panel.tsx';
+export { RecapPanel } from './recap-panel.tsx';

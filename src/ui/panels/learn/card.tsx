@@ -1,4 +1,4 @@
-/** C, A and P on one card: a panel, and the back of the handout. */
+/** C, A and P on one card, and its parts, which the start of a talk and the handout show too. */
 import { SYSTEMS } from '../../../store/run/systems.ts';
 import { useShell } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
@@ -8,33 +8,66 @@ import type { Spoken } from './kit.ts';
 
 export function CardPanel() {
   const tongue = useLessonTongue();
-  const { app } = useShell();
   return (
     tongue && (
       <Panel title={tongue.says.card.title}>
-        <Card tongue={tongue} open={(system) => openSystem(app, system)} />
+        <Card tongue={tongue} />
       </Panel>
     )
   );
 }
 
-/** `open`: of the systems that it names, those that are built in lead to their runs. */
-export function Card({ tongue, open }: Spoken & { readonly open?: (system: string) => void }) {
+/** The first slide of a talk. It leaves the trade-off out: that is what the class bets on. */
+export function IntroPanel() {
+  const tongue = useLessonTongue();
+  return (
+    tongue && (
+      <Panel title={tongue.says.hall.intro}>
+        <div className="learn-card learn-intro">
+          <Letters tongue={tongue} />
+          <p className="learn-choice">{tongue.says.hall.begin}</p>
+        </div>
+      </Panel>
+    )
+  );
+}
+
+export function Letters({ tongue }: Spoken) {
+  return (
+    <dl className="learn-letters">
+      {Object.entries(tongue.says.card.letters).map(([letter, [word, means]]) => (
+        <div key={letter}>
+          <dt>
+            <b>{letter}</b> {word}
+          </dt>
+          <dd>{means}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+export function Terms({ terms }: { readonly terms: readonly (readonly string[])[] }) {
+  return (
+    <dl className="learn-terms">
+      {terms.map(([term, definition]) => (
+        <div key={term}>
+          <dt>{term}</dt>
+          <dd>{definition}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+function Card({ tongue }: Spoken) {
+  const { app } = useShell();
   const { card: says } = tongue.says;
   return (
     <div className="learn-card">
-      <dl className="learn-letters">
-        {Object.entries(says.letters).map(([letter, [word, means]]) => (
-          <div key={letter}>
-            <dt>
-              <b>{letter}</b> {word}
-            </dt>
-            <dd>{means}</dd>
-          </div>
-        ))}
-      </dl>
+      <Letters tongue={tongue} />
       <p className="learn-choice">{says.choice}</p>
-      <p>{says.not}</p>
+      <Terms terms={says.terms} />
       <h3>{says.mine}</h3>
       <ol>
         {says.ask.map((question) => (
@@ -47,8 +80,8 @@ export function Card({ tongue, open }: Spoken & { readonly open?: (system: strin
         {Object.entries(says.chose).map(([system, [name, chose]]) => (
           <div key={system}>
             <dt>
-              {open && SYSTEMS.includes(system) ? (
-                <button type="button" className="link" onClick={() => open(system)}>
+              {SYSTEMS.includes(system) ? (
+                <button type="button" className="link" onClick={() => openSystem(app, system)}>
                   {name}
                 </button>
               ) : (

@@ -27,9 +27,14 @@ export function HallPanel() {
   if (!tongue) return null;
   const { hall: says } = tongue.says;
   const stops = talk === 0 && lesson ? wholeOf(lesson) : stopsOf(talk);
+  const choose = (minutes: number): void => {
+    setTalk(minutes);
+    // The answers that were printed are those of the other talk.
+    setPrinted(null);
+  };
   const start = (): void => {
     player.start(stops[0]!, talk);
-    enterRoom(shell);
+    enterRoom(shell, () => talk > 0 && shell.app.actions.openPanel('intro'));
   };
   return (
     <Panel title={says.title}>
@@ -37,7 +42,7 @@ export function HallPanel() {
         <legend>{says.length}</legend>
         {[...TALKS, ...(lesson ? [0] : [])].map((n) => (
           <label key={n} className="choice">
-            <input type="radio" name="talk" checked={n === talk} onChange={() => setTalk(n)} />
+            <input type="radio" name="talk" checked={n === talk} onChange={() => choose(n)} />
             {n === 0 ? titleOf(tongue, lesson!) : says.minutes({ n })}
           </label>
         ))}

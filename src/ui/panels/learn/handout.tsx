@@ -1,7 +1,8 @@
-/** One A4 sheet, black on white: bets and tasks on the front, the card on the back; for the teacher, more. */
+/** One A4 sheet, black on white: bets and tasks on the front, the theory on the back; for the teacher, more. */
 import { useEffect, useEffectEvent, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Lesson, Marked } from '../../../engine/index.ts';
+import { shortFragmentOf } from '../../../store/files/short-address.ts';
 import { readingsIn, scenesOf } from '../../../store/lesson/form.ts';
 import { fragmentOf } from '../../../store/lesson/links.ts';
 import { marksOf } from '../../../store/lesson/questions.ts';
@@ -10,7 +11,7 @@ import type { Stop } from '../../../store/lesson/talks.ts';
 import { askText, optionText, readingText, textOf, titleOf } from '../../told/lesson-text.ts';
 import { findPageAddress } from '../share/page-address.ts';
 import { QR_MOST, pictureOf } from '../share/share-qr.tsx';
-import { Card } from './card.tsx';
+import { HandoutBack } from './handout-back.tsx';
 import { usePlayer } from './kit.ts';
 import type { Spoken } from './kit.ts';
 import { PaperMap } from './paper-map.tsx';
@@ -39,7 +40,7 @@ export function Handout(
   },
 ) {
   const { tongue, talk, stops, asked } = props;
-  const { handout: says, card } = tongue.says;
+  const { handout: says } = tongue.says;
   const { open } = usePlayer();
   const [ready, setReady] = useState<{
     asked: typeof asked;
@@ -78,10 +79,7 @@ export function Handout(
         </div>
         <Bets tongue={tongue} bets={bets} />
       </section>
-      <section>
-        <h1>{card.title}</h1>
-        <Card tongue={tongue} />
-      </section>
+      <HandoutBack tongue={tongue} />
       {ready?.asked.forTeacher && (
         <section>
           <h1>{says.notes}</h1>
@@ -110,7 +108,8 @@ function Task({
   stop,
   page,
 }: Spoken & { readonly stop: Stop; readonly page: string | undefined }) {
-  const fragment = fragmentOf(stop);
+  const short = shortFragmentOf(stop.lesson, stop.step);
+  const fragment = short ?? fragmentOf(stop);
   const address = `${page}#${fragment}`;
   const text = textOf(tongue, stop.lesson, stepAt(stop).say) ?? tongue.says.task.yours;
   return (
@@ -118,7 +117,10 @@ function Task({
       {page && fragment !== '' && address.length <= QR_MOST && (
         <img src={pictureOf(address)} alt={address} />
       )}
-      <figcaption>{text}</figcaption>
+      <figcaption>
+        {text}
+        {page && short && <code>{address}</code>}
+      </figcaption>
     </figure>
   );
 }

@@ -1,9 +1,9 @@
 /** Learn: where to start, the card, the interview corner; below them all lessons, and what a teacher needs. */
 import { useState } from 'react';
-import type { Problem } from '../../../engine/index.ts';
+import type { Lesson, Problem } from '../../../engine/index.ts';
 import { textOfFile } from '../../../store/files/documents.ts';
 import { readLessonText } from '../../../store/lesson/links.ts';
-import { NUMBERED } from '../../../store/lesson/talks.ts';
+import { BEGINNER_PATH, NUMBERED } from '../../../store/lesson/talks.ts';
 import type { Panel as PanelId } from '../../../store/state/state.ts';
 import { loadProblems } from '../../../words/load-problems.ts';
 import { problemText } from '../../../words/problems.ts';
@@ -14,6 +14,7 @@ import { textOf, titleOf } from '../../told/lesson-text.ts';
 import { DeedRow } from '../more/menu-rows.tsx';
 import { useLessonTongue, usePlayer } from './kit.ts';
 import type { Spoken } from './kit.ts';
+import { Tick } from './tick.tsx';
 import './learn.css';
 
 export function LearnPanel() {
@@ -22,6 +23,17 @@ export function LearnPanel() {
   const actions = useActions();
   if (!tongue) return null;
   const { menu, card, interview, hall, maker } = tongue.says;
+  const unfinished = (lessons: readonly Lesson[]) =>
+    lessons.filter((one) => !player.finished.has(one));
+  const tally = (lessons: readonly Lesson[]): string | undefined => {
+    const n = lessons.length - unfinished(lessons).length;
+    return n > 0 ? menu.finishedOf({ n, of: lessons.length }) : undefined;
+  };
+  const ticked = (name: string, lessons: readonly Lesson[]) => (
+    <>
+      {unfinished(lessons).length === 0 && <Tick is="met" label={menu.finished} />} {name}
+    </>
+  );
   const door = (panel: PanelId, { title, means }: { title: string; means: string }) => (
     <button
       type="button"
@@ -36,20 +48,22 @@ export function LearnPanel() {
   return (
     <Panel title={menu.title}>
       <DeedRow
-        name={menu.start}
-        means={menu.startMeans}
-        onPress={() => player.start({ lesson: NUMBERED[0]!, step: 0 })}
+        name={ticked(menu.start, BEGINNER_PATH)}
+        means={tally(BEGINNER_PATH) ?? menu.startMeans}
+        onPress={() =>
+          player.start({ lesson: unfinished(BEGINNER_PATH)[0] ?? NUMBERED[0]!, step: 0 })
+        }
       />
       {door('card', card)}
       {door('interview', interview)}
       <details className="panel-row learn-fold">
         <summary>
-          <b>{menu.all}</b>
+          <b>{menu.all}</b> <span className="second">{tally(NUMBERED)}</span>
         </summary>
         {NUMBERED.map((lesson, index) => (
           <DeedRow
             key={lesson.id}
-            name={`${index + 1}. ${titleOf(tongue, lesson)}`}
+            name={ticked(`${index + 1}. ${titleOf(tongue, lesson)}`, [lesson])}
             means={textOf(tongue, lesson, 'aim') ?? ''}
             onPress={() => player.start({ lesson, step: 0 })}
           />

@@ -5,6 +5,8 @@ const all = () => import('./all.ts');
 export const panels: Panels = {
   learn: { fetch: async () => (await all()).LearnPanel },
   card: { fetch: async () => (await all()).CardPanel },
+  intro: { fetch: async () => (await all()).IntroPanel },
+  recap: { fetch: async () => (await all()).RecapPanel },
   interview: { fetch: async () => (await all()).InterviewPanel },
   parts: { fetch: async () => (await all()).PartsPanel },
   cells: { fetch: async () => (await all()).CellsPanel },

@@ -1,4 +1,5 @@
 /** The rows of one place in the menu, in the order of the store's list. */
+import type { ReactNode } from 'react';
 import { PANELS } from '../../../store/state/panels.ts';
 import type { Panel } from '../../../store/state/state.ts';
 import { PanelRow, ROWS } from '../panel-row.tsx';
@@ -20,7 +21,7 @@ export function MenuRows(props: {
 
 /** What opens no panel but does something on the page, which is then to be seen. */
 export function DeedRow(props: {
-  readonly name: string;
+  readonly name: ReactNode;
   readonly means?: string;
   readonly onPress: () => void;
 }) {

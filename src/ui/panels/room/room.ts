@@ -3,13 +3,17 @@ import type { ShellContext } from '../../base/context.ts';
 
 type Shown = Pick<ShellContext, 'app' | 'screen'>;
 
-export function enterRoom(shell: Shown): void {
+/** `entered` is called once the page is in room view. */
+export function enterRoom(shell: Shown, entered?: () => void): void {
   const { actions, store } = shell.app;
   const { sound } = store.getState();
   actions.setSound(true);
   // Only a press may ask for it. Some browsers refuse it inside frames: the type is large all the same.
   document.documentElement.requestFullscreen?.().catch(() => undefined);
-  import('./present.ts').then(({ present }) => present(shell, sound), actions.cannotOpen);
+  import('./present.ts').then(({ present }) => {
+    present(shell, sound);
+    entered?.();
+  }, actions.cannotOpen);
 }
 
 /** Whether the key would move what is read there. */

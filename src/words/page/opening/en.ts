@@ -4,48 +4,48 @@ import { inWords } from '../../counted/en.ts';
 
 export const en = {
   opening: {
-    hello: 'One family wallet. Two phones. Five data centres keep the same number.',
+    hello: 'One wallet, two phones, five replicas. Each replica is a copy of the data.',
     agree: (p: { payer: string; amount: number; reader: string; sees: number }) =>
-      `${p.payer} pays ${rupees(p.amount)}. The copies agree. ${p.reader} sees ${rupees(p.sees)}.`,
+      `${p.payer} pays ${rupees(p.amount)}. The replicas agree. ${p.reader} sees ${rupees(p.sees)}.`,
     agreePays: (p: { payer: string; amount: number }) =>
-      `${p.payer} pays ${rupees(p.amount)}. The leader asks the other copies.`,
+      `${p.payer} pays ${rupees(p.amount)}. The leader asks the other replicas.`,
     agreePaid: (p: { payer: string; amount: number }) =>
-      `${p.payer} pays ${rupees(p.amount)}. The copies agree.`,
+      `${p.payer} pays ${rupees(p.amount)}. The replicas agree.`,
     agreeNoAnswer: (p: { payer: string }) =>
       `${p.payer} has no answer yet. The payment may or may not have happened.`,
     agreeRefused: (p: { payer: string }) => `${p.payer}’s payment was refused. Nothing was paid.`,
     cut: 'Now cut South Mumbai off. Drag across the three glowing cables.',
-    severed: 'Nothing crosses now.',
+    severed: 'Nothing crosses: a network partition.',
     parted: (p: { decide: number; cannot: number; of: number }) =>
-      `Nothing crosses now. ${inWords(p.decide)} of ${inWords(p.of).toLowerCase()} can still decide. ${inWords(p.cannot)} cannot.`,
+      `Nothing crosses: a network partition. ${inWords(p.decide)} of ${inWords(p.of).toLowerCase()}, a majority, can still decide. ${inWords(p.cannot)} cannot.`,
     partedNobody: (p: { of: number }) =>
-      `Nothing crosses now. No side has most of the ${inWords(p.of).toLowerCase()} copies. Nobody can decide.`,
-    partedLeaderLost: 'The leader is on the small side. The other side chooses a new one.',
+      `Nothing crosses: a network partition. No side has a majority of the ${inWords(p.of).toLowerCase()}, so none can decide.`,
+    partedLeaderLost: 'The leader is in the minority. The majority elects a new one.',
     ask: 'Asha is in the south. Let her pay.',
     refused: (p: { place: string }) =>
-      `Refused: ${p.place} cannot ask a majority, so it will not guess. Right, or nothing.`,
-    refusing: (p: { place: string }) => `${p.place} asks round: who can still hear me?`,
+      `Refused: ${p.place} cannot reach a majority, so it will not guess.`,
+    refusing: (p: { place: string }) => `${p.place} tries to reach the other replicas.`,
     refusedPending: (p: { place: string }) =>
-      `No answer: ${p.place} reached no majority in time, and will not guess. Right, or nothing.`,
-    engineersCp: '(Engineers call this CP.)',
+      `No answer: ${p.place} reached no majority in time, and will not guess.`,
+    engineersCp: '(This mode is CP: refuse rather than be wrong.)',
     decided: (p: { name: string; amount: number; side: string; copies: number; of: number }) =>
-      `${p.name}’s ${rupees(p.amount)} is paid: ${p.side} has ${inWords(p.copies).toLowerCase()} of ${inWords(p.of).toLowerCase()} copies, enough to decide.`,
-    engineersAp: '(Engineers call this AP.)',
-    rule: 'Same cut, same taps. What if it always answered?',
-    replay: 'Same network. Only the rule changed.',
-    bothToldYes: 'Each side answered alone, and both were told yes.',
+      `${p.name}’s ${rupees(p.amount)} is paid: ${p.side} has ${inWords(p.copies).toLowerCase()} of ${inWords(p.of).toLowerCase()} replicas, a majority.`,
+    engineersAp: '(This mode is AP: always answer.)',
+    rule: 'Same partition, same taps. What if it always answered?',
+    replay: 'Same network. Only the mode changed.',
+    bothToldYes: 'Each side said yes on its own: a violation of consistency.',
     repair: 'Now repair the cables.',
-    repairing: 'The cables carry again. The copies compare notes.',
+    repairing: 'The partition is over. The replicas exchange what they missed.',
     settled: (p: { left: number; name: string; amount: number }) =>
-      `The copies settle on ${rupees(p.left)}. ${p.name}’s ${rupees(p.amount)} was confirmed, then overwritten.`,
+      `Last write wins: the replicas settle on ${rupees(p.left)}. ${p.name}’s ${rupees(p.amount)} was confirmed, then overwritten.`,
     settledNothingLost: (p: { left: number }) =>
-      `The copies settle on ${rupees(p.left)}. Nothing that was confirmed got lost.`,
-    end: 'While the network is cut you can have every question answered, or every answer right.',
+      `The replicas settle on ${rupees(p.left)}. Nothing that was confirmed got lost.`,
+    end: 'In a network partition you can have every answer right (CP), or every request answered (AP).',
     endNot: 'Not both. That is CAP.',
     letters: [
-      { term: 'Consistency', gloss: 'every answer is as if there were one copy' },
-      { term: 'Availability', gloss: 'every request gets an answer' },
-      { term: 'Partition tolerance', gloss: 'the system carries on when cables are cut' },
+      { term: 'Consistency', gloss: 'linearizable, as if there were one copy' },
+      { term: 'Availability', gloss: 'every working replica answers' },
+      { term: 'Partition tolerance', gloss: 'the system copes with cut cables' },
     ],
   },
   bets: {

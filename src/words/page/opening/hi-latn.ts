@@ -5,46 +5,44 @@ import type { OpeningMessages } from './en.ts';
 
 export const hiLatn: OpeningMessages = {
   opening: {
-    hello: 'Ek family wallet. Do phones. Paanch data centres mein ek hi number.',
+    hello: 'Ek wallet, do phones, paanch replicas. Har replica data ki ek copy hai.',
     agree: (p) =>
-      `${p.payer} ne ${rupees(p.amount)} pay kiye. Sab copies ek jaisi. ${p.reader} ko ${rupees(p.sees)} dikhe.`,
+      `${p.payer} ne ${rupees(p.amount)} pay kiye. Sab replicas mel khaate hain. ${p.reader} ko ${rupees(p.sees)} dikhe.`,
     agreePays: (p) =>
-      `${p.payer} ka ${rupees(p.amount)} ka payment chal raha hai. Leader baaki copies se pooch raha hai.`,
-    agreePaid: (p) => `${p.payer} ne ${rupees(p.amount)} pay kiye. Sab copies ek jaisi.`,
+      `${p.payer} ka ${rupees(p.amount)} ka payment chal raha hai. Leader baaki replicas se pooch raha hai.`,
+    agreePaid: (p) => `${p.payer} ne ${rupees(p.amount)} pay kiye. Sab replicas mel khaate hain.`,
     agreeNoAnswer: (p) => `${p.payer} ko abhi jawab nahi mila. Payment hua ya nahi, pata nahi.`,
     agreeRefused: (p) => `${p.payer} ke payment ko mana kar diya gaya. Paise nahi kate.`,
     cut: 'South Mumbai ko alag kijiye. Teenon chamakti cables ke upar se ungli kheenchiye.',
-    severed: 'Ab is taraf se us taraf kuch nahi jaata.',
+    severed: 'Network kat gaya: yeh partition hai.',
     parted: (p) =>
-      `Ab is taraf se us taraf kuch nahi jaata. ${inWords(p.of)} mein se ${inWords(p.decide).toLowerCase()} copies ab bhi tay kar sakti hain, ${inWords(p.cannot).toLowerCase()} nahi.`,
+      `Network kat gaya: yeh partition hai. ${inWords(p.of)} mein se ${inWords(p.decide).toLowerCase()} (majority) faisla le sakte hain, baaki ${inWords(p.cannot).toLowerCase()} nahi.`,
     partedNobody: (p) =>
-      `Ab is taraf se us taraf kuch nahi jaata. ${inWords(p.of)} copies ki majority kisi taraf nahi. Koi tay nahi kar sakta.`,
-    partedLeaderLost: 'Leader chhoti taraf reh gaya. Doosri taraf naya leader chuna jayega.',
-    ask: 'Asha south mein hain. Unka payment kijiye.',
-    refused: (p) =>
-      `Mana kiya: ${p.place} majority se pooch nahi paya, aur andaaze se haan nahi kahega. Sahi, warna nahi.`,
-    refusing: (p) => `${p.place} sabse poochta hai: meri baat kaun sun sakta hai?`,
-    refusedPending: (p) =>
-      `Jawab nahi aaya: ${p.place} ko time par majority nahi mili, aur woh andaaze se haan nahi kahega. Sahi, warna nahi.`,
-    engineersCp: '(Engineers isko CP kehte hain.)',
+      `Network kat gaya: yeh partition hai. ${inWords(p.of)} ki majority kisi taraf nahi, isliye koi faisla nahi le sakta.`,
+    partedLeaderLost: 'Leader minority mein reh gaya. Majority naya leader chunegi.',
+    ask: 'Ab south mein Asha ke phone se payment kijiye.',
+    refused: (p) => `${p.place} ko majority nahi mili, isliye usne payment se mana kar diya.`,
+    refusing: (p) => `${p.place} baaki replicas tak pahunchne ki koshish kar raha hai.`,
+    refusedPending: (p) => `Jawab nahi aaya: ${p.place} ko time par majority nahi mili.`,
+    engineersCp: '(Yeh CP mode hai: sahi jawab, warna mana.)',
     decided: (p) =>
-      `${p.name} ka ${rupees(p.amount)} ka payment ho gaya: ${p.side} mein ${p.of} mein se ${p.copies} copies hain, tay karne ke liye kaafi.`,
-    engineersAp: '(Engineers isko AP kehte hain.)',
-    rule: 'Wahi cut, wahi taps. Aur agar jawab zaroor milta, toh?',
-    replay: 'Network wahi. Sirf rule badla.',
-    bothToldYes: 'Dono taraf apna-apna jawab mila, aur dono ko haan mili.',
+      `${p.name} ka ${rupees(p.amount)} ka payment ho gaya: ${p.side} mein ${p.of} mein se ${p.copies} replicas hain, yaani majority.`,
+    engineersAp: '(Yeh AP mode hai: jawab zaroor.)',
+    rule: 'Wahi partition, wahi taps. Agar database hamesha jawab de, toh kya hoga?',
+    replay: 'Network wahi hai. Sirf mode badla hai.',
+    bothToldYes: 'Dono sides ne alag-alag haan keh di: yeh consistency ka violation hai.',
     repair: 'Ab cables repair kijiye.',
-    repairing: 'Cables phir chalu. Copies hisaab mila rahi hain.',
+    repairing: 'Partition khatam hua. Replicas aapas mein hisaab mila rahe hain.',
     settled: (p) =>
-      `Sab copies mein ab ${rupees(p.left)}. ${p.name} ka ${rupees(p.amount)} ka payment confirm hua tha, phir bhi record se gayab.`,
+      `Last write wins: ab har replica mein ${rupees(p.left)} hain. ${p.name} ka ${rupees(p.amount)} ka payment confirm hokar bhi mit gaya.`,
     settledNothingLost: (p) =>
-      `Sab copies mein ab ${rupees(p.left)}. Jo confirm hua tha, woh sab bacha hai.`,
-    end: 'Jab tak network kata hai, ya toh har sawaal ka jawab milega, ya har jawab sahi hoga.',
-    endNot: 'Dono nahi. Yahi CAP hai.',
+      `Ab har replica mein ${rupees(p.left)} hain. Jo confirm hua tha, woh sab bacha hai.`,
+    end: 'Network partition mein ya toh har jawab sahi hoga (CP), ya har request ka jawab milega (AP).',
+    endNot: 'Dono saath nahi. Yahi CAP hai.',
     letters: [
-      { term: 'Consistency', gloss: 'har jawab aisa, jaise ek hi copy ho' },
-      { term: 'Availability', gloss: 'har request ka jawab milta hai' },
-      { term: 'Partition tolerance', gloss: 'network katne par bhi system chalta hai' },
+      { term: 'Consistency', gloss: 'linearizable, jaise ek hi copy ho' },
+      { term: 'Availability', gloss: 'har chalu replica jawab deta hai' },
+      { term: 'Partition tolerance', gloss: 'system network ka katna jhel leta hai' },
     ],
   },
   bets: {

@@ -5,45 +5,43 @@ import type { OpeningMessages } from './en.ts';
 
 export const hi: OpeningMessages = {
   opening: {
-    hello: 'एक फ़ैमिली वॉलेट। दो फ़ोन। पाँच डेटा सेंटर में एक ही नंबर।',
+    hello: 'एक फ़ैमिली वॉलेट, दो फ़ोन। पाँचों डेटा सेंटर में एक-एक replica है: बैलेंस की एक कॉपी।',
     agree: (p) =>
-      `${p.payer} ने ${rupees(p.amount)} का पेमेंट किया। सब कॉपी एक जैसी। ${p.reader} को ${rupees(p.sees)} दिखे।`,
+      `${p.payer} ने ${rupees(p.amount)} का पेमेंट किया। सब replica मेल खाते हैं। ${p.reader} को ${rupees(p.sees)} दिखे।`,
     agreePays: (p) =>
-      `${p.payer} का ${rupees(p.amount)} का पेमेंट चल रहा है। लीडर बाक़ी कॉपियों से पूछ रहा है।`,
-    agreePaid: (p) => `${p.payer} ने ${rupees(p.amount)} का पेमेंट किया। सब कॉपी एक जैसी।`,
+      `${p.payer} का ${rupees(p.amount)} का पेमेंट चल रहा है। Leader बाक़ी replica से पूछ रहा है।`,
+    agreePaid: (p) => `${p.payer} ने ${rupees(p.amount)} का पेमेंट किया। सब replica मेल खाते हैं।`,
     agreeNoAnswer: (p) => `${p.payer} को अभी जवाब नहीं मिला। पेमेंट हुआ या नहीं, पता नहीं।`,
     agreeRefused: (p) => `${p.payer} के पेमेंट को मना कर दिया गया। पैसे नहीं कटे।`,
     cut: 'अब साउथ मुंबई को अलग कीजिए। तीनों चमकती केबलों के ऊपर से उँगली खींचिए।',
-    severed: 'अब इस तरफ़ से उस तरफ़ कुछ नहीं जाता।',
+    severed: 'नेटवर्क कट गया: यह partition है।',
     parted: (p) =>
-      `अब इस तरफ़ से उस तरफ़ कुछ नहीं जाता। ${inWords(p.of)} में से ${inWords(p.decide)} कॉपी अब भी तय कर सकती हैं, ${inWords(p.cannot)} नहीं।`,
+      `नेटवर्क कट गया: यह partition है। ${inWords(p.of)} में से ${inWords(p.decide)} (majority) फ़ैसला ले सकते हैं, बाक़ी ${inWords(p.cannot)} नहीं।`,
     partedNobody: (p) =>
-      `अब इस तरफ़ से उस तरफ़ कुछ नहीं जाता। ${inWords(p.of)} कॉपी की मेजॉरिटी किसी तरफ़ नहीं। कोई तय नहीं कर सकता।`,
-    partedLeaderLost: 'लीडर छोटी तरफ़ रह गया। दूसरी तरफ़ नया लीडर चुना जाएगा।',
-    ask: 'आशा साउथ में हैं। उनका पेमेंट कीजिए।',
-    refused: (p) =>
-      `मना किया: ${p.place} मेजॉरिटी से पूछ नहीं पाया, और अंदाज़े से हाँ नहीं कहेगा। सही, वरना नहीं।`,
-    refusing: (p) => `${p.place} सबसे पूछता है: मेरी बात कौन सुन सकता है?`,
-    refusedPending: (p) =>
-      `जवाब नहीं आया: ${p.place} को समय पर मेजॉरिटी नहीं मिली, और वह अंदाज़े से हाँ नहीं कहेगा। सही, वरना नहीं।`,
-    engineersCp: '(इंजीनियर इसे CP कहते हैं।)',
+      `नेटवर्क कट गया: यह partition है। ${inWords(p.of)} की majority किसी तरफ़ नहीं, इसलिए कोई फ़ैसला नहीं ले सकता।`,
+    partedLeaderLost: 'Leader छोटे हिस्से में रह गया। Majority नया leader चुनेगी।',
+    ask: 'अब साउथ में आशा के फ़ोन से पेमेंट कीजिए।',
+    refused: (p) => `${p.place} को majority नहीं मिली, इसलिए उसने पेमेंट से मना कर दिया।`,
+    refusing: (p) => `${p.place} बाक़ी replica तक पहुँचने की कोशिश कर रहा है।`,
+    refusedPending: (p) => `जवाब नहीं आया: ${p.place} को समय पर majority नहीं मिली।`,
+    engineersCp: '(यह CP mode है: सही जवाब, वरना मना।)',
     decided: (p) =>
-      `${p.name} का ${rupees(p.amount)} का पेमेंट हो गया: ${p.side} में ${p.of} में से ${p.copies} कॉपी हैं, तय करने के लिए काफ़ी।`,
-    engineersAp: '(इंजीनियर इसे AP कहते हैं।)',
-    rule: 'वही कट, वही टैप। और अगर जवाब ज़रूर मिलता, तो?',
-    replay: 'नेटवर्क वही। सिर्फ़ नियम बदला।',
-    bothToldYes: 'दोनों तरफ़ अपना-अपना जवाब मिला, और दोनों को हाँ मिली।',
+      `${p.name} का ${rupees(p.amount)} का पेमेंट हो गया: ${p.side} में ${p.of} में से ${p.copies} replica हैं, यानी majority।`,
+    engineersAp: '(यह AP mode है: जवाब ज़रूर।)',
+    rule: 'वही partition, वही टैप। अगर डेटाबेस हमेशा जवाब दे, तो क्या होगा?',
+    replay: 'नेटवर्क वही है। सिर्फ़ mode बदला है।',
+    bothToldYes: 'दोनों हिस्सों ने अलग-अलग हाँ कह दी: यह consistency का violation है।',
     repair: 'अब केबल रिपेयर कीजिए।',
-    repairing: 'केबल फिर चालू। कॉपियाँ हिसाब मिला रही हैं।',
+    repairing: 'Partition ख़त्म हुआ। Replica आपस में हिसाब मिला रहे हैं।',
     settled: (p) =>
-      `सब कॉपी में अब ${rupees(p.left)}। ${p.name} का ${rupees(p.amount)} का पेमेंट कन्फ़र्म हुआ था, फिर भी रिकॉर्ड से ग़ायब।`,
-    settledNothingLost: (p) => `सब कॉपी में अब ${rupees(p.left)}। जो कन्फ़र्म हुआ था, वह सब बचा है।`,
-    end: 'जब तक नेटवर्क कटा है, या तो हर सवाल का जवाब मिलेगा, या हर जवाब सही होगा।',
-    endNot: 'दोनों नहीं। यही CAP है।',
+      `Last write wins: अब हर replica में ${rupees(p.left)} हैं। ${p.name} का ${rupees(p.amount)} का पेमेंट कन्फ़र्म होकर भी मिट गया।`,
+    settledNothingLost: (p) => `अब हर replica में ${rupees(p.left)} हैं। जो कन्फ़र्म हुआ था, वह सब बचा है।`,
+    end: 'Network partition में या तो हर जवाब सही होगा (CP), या हर रिक्वेस्ट का जवाब मिलेगा (AP)।',
+    endNot: 'दोनों साथ नहीं। यही CAP है।',
     letters: [
-      { term: 'Consistency', gloss: 'हर जवाब ऐसा, जैसे एक ही कॉपी हो' },
-      { term: 'Availability', gloss: 'हर रिक्वेस्ट का जवाब मिलता है' },
-      { term: 'Partition tolerance', gloss: 'नेटवर्क कटने पर भी सिस्टम चलता है' },
+      { term: 'Consistency', gloss: 'linearizable, जैसे एक ही कॉपी हो' },
+      { term: 'Availability', gloss: 'हर चालू replica जवाब देता है' },
+      { term: 'Partition tolerance', gloss: 'सिस्टम नेटवर्क का कटना झेल लेता है' },
     ],
   },
   bets: {

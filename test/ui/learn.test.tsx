@@ -1,0 +1,69 @@
+/** Around the lessons: ticks, the recap of the beginner's path, and short addresses. */
+import { act, fireEvent, screen, within } from '@testing-library/react';
+import { describe, expect, it } from 'vitest';
+import type { Lesson } from '../../src/engine/index.ts';
+import { Finished } from '../../src/store/lesson/finished.ts';
+import { CLOSED } from '../../src/store/lesson/progress.ts';
+import { BEGINNER_PATH, builtInLesson } from '../../src/store/lesson/talks.ts';
+import { openClass } from './open-class.ts';
+
+const SOON = { timeout: 60_000 };
+const click = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));
+const lastStepOf = (lesson: Lesson) => lesson.steps.length - 1;
+
+function forbidden(): never {
+  throw new Error('storage is forbidden');
+}
+
+describe('the beginner’s path', () => {
+  const [first, second, third] = BEGINNER_PATH as [Lesson, Lesson, Lesson];
+
+  it('ticks a lesson at its end, not in a talk, and resumes at the first unfinished one', async () => {
+    const { app, now, settle, start } = await openClass();
+    await start(first, lastStepOf(first));
+    await start(second);
+    await start(third, lastStepOf(third), 20);
+    act(() => app.actions.openPanel('learn'));
+    fireEvent.click(await screen.findByText('All lessons', {}, SOON));
+    const ticked = screen.getAllByRole('button', { name: /^Finished/ });
+    expect(ticked.map(({ textContent }) => /\d+/.exec(textContent)?.[0])).toEqual(['1']);
+    const afterReload = new Finished(app.storage);
+    expect(BEGINNER_PATH.map((lesson) => afterReload.has(lesson))).toEqual([true, false, false]);
+    click(/^Start here.*1 of 3 finished/);
+    await settle();
+    expect(now()).toMatchObject({ lesson: second, step: 0 });
+  });
+
+  it('keeps its ticks for the visit where storage is forbidden', () => {
+    const finished = new Finished({ getItem: forbidden, setItem: forbidden });
+    finished.record({ ...CLOSED, lesson: first, step: lastStepOf(first) });
+    expect([finished.has(first), finished.has(second)]).toEqual([true, false]);
+  });
+
+  it.each([
+    ['Try the interview questions', { panel: 'interview', lesson: { of: 'likes' } }],
+    [/^Next lesson/, { panel: null, lesson: { of: 'boards', step: 0 } }],
+  ])('ends in a recap that offers: %s', async (name, then) => {
+    const { house, settle, start } = await openClass();
+    await start(third, lastStepOf(third));
+    click('Recap');
+    const recap = within(await screen.findByRole('dialog', { name: 'Recap' }, SOON));
+    fireEvent.click(recap.getByRole('button', { name }));
+    await settle();
+    expect(house.state()).toMatchObject(then);
+  });
+});
+
+describe('a short address', () => {
+  it.each(['pending-4', 'Pending-4'])('typed as #%s opens that task unsolved', async (fragment) => {
+    const { house, now } = await openClass({ fragment });
+    expect(now()).toMatchObject({ lesson: builtInLesson('pending'), step: 3, solution: null });
+    expect(now().live?.conduct.foul).toBeNull();
+    expect(house.state().notice).toBeNull();
+  });
+
+  it.each(['pending-0', 'pending-99', 'later-1'])('typed as #%s is refused', async (fragment) => {
+    const { house } = await openClass({ fragment });
+    expect(house.state()).toMatchObject({ lesson: null, notice: { key: 'link' } });
+  });
+});
