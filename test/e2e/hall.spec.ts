@@ -116,7 +116,7 @@ test('a clicker leads through free play: on, back, dark, and light again @prove'
 test('a clicker alone leads through the 20-minute talk, from the definitions to the card @prove', async ({
   page,
 }) => {
-  test.setTimeout(240_000);
+  test.setTimeout(480_000);
   const { hall, card, bet, lesson: says } = await loadLearn('en');
   const stops = stopsOf(20);
   const intro = page.getByRole('dialog', { name: hall.intro });

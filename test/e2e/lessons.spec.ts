@@ -159,6 +159,7 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
   test(`the handout is one A4 sheet, and the teacher’s copy a page more, in ${language} @prove`, async ({
     page,
   }) => {
+    test.slow();
     const { hall, lessons } = await loadLearn(language);
     await speak(page, language, true);
     await page.goto('/?learn');

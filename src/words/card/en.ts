@@ -114,6 +114,7 @@ export const en = {
     title: 'For my class',
     means: 'A talk of 10, 20 or 45 minutes, with a handout',
     intro: 'CAP: three terms first',
+    replicas: 'A database runs on several machines. Each keeps a replica: a copy of the data.',
     begin: 'Can a database guarantee all three?',
     length: 'How long?',
     minutes: (p: { n: number }) => `${p.n} min`,

@@ -122,6 +122,8 @@ export const hiLatn: CardMessages = {
     title: 'Meri class ke liye',
     means: '10, 20 ya 45 minute ka lecture, handout ke saath',
     intro: 'CAP: pehle teen terms',
+    replicas:
+      'Database kai machines par chalta hai. Har machine par ek replica hai: data ki ek copy.',
     begin: 'Kya database teenon ki guarantee de sakta hai?',
     length: 'Kitni der?',
     minutes: (p) => `${p.n} min`,

@@ -173,7 +173,10 @@ export const en = {
     title: 'Recap',
     lead: 'You can now explain CAP. Say each of these aloud:',
     points: [
-      ['Network partition', 'Replicas cannot reach each other. Each must refuse, or answer alone.'],
+      [
+        'Network partition',
+        'Replicas cannot reach each other. One that is cut off must refuse, or answer alone.',
+      ],
       [
         'CP',
         'Only a majority answers. Every answer is linearizable, but the minority loses availability.',
@@ -184,7 +187,7 @@ export const en = {
       ],
       [
         'CRDT',
-        'Data that merges, such as likes, loses nothing under AP. So choose for each kind of data.',
+        'Data that merges, such as likes, loses no update under AP. So choose for each kind of data.',
       ],
     ],
     interview: 'Try the interview questions',

@@ -169,7 +169,7 @@ export const hiLatn: LearnMessages = {
     points: [
       [
         'Network partition',
-        'Replicas ek doosre tak nahi pahunch paate. Har replica ya toh mana kare, ya akele jawab de.',
+        'Replicas ek doosre tak nahi pahunch paate. Alag pada replica ya toh mana karega, ya akele jawab dega.',
       ],
       [
         'CP',

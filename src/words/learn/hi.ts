@@ -148,7 +148,7 @@ export const hi: LearnMessages = {
     points: [
       [
         'Network partition',
-        'Replica एक-दूसरे तक नहीं पहुँच पाते। हर replica या तो मना करे, या अकेले जवाब दे।',
+        'Replica एक-दूसरे तक नहीं पहुँच पाते। अलग पड़ा replica या तो मना करेगा, या अकेले जवाब देगा।',
       ],
       [
         'CP',

@@ -24,6 +24,7 @@ export function IntroPanel() {
     tongue && (
       <Panel title={tongue.says.hall.intro}>
         <div className="learn-card learn-intro">
+          <p>{tongue.says.hall.replicas}</p>
           <Letters tongue={tongue} />
           <p className="learn-choice">{tongue.says.hall.begin}</p>
         </div>

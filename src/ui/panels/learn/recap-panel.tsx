@@ -20,7 +20,7 @@ export function RecapPanel() {
         <p>{says.lead}</p>
         <Terms terms={says.points} />
       </div>
-      <div className="panel-buttons learn-buttons">
+      <div className="panel-buttons learn-buttons learn-onward">
         <button type="button" className="button" onClick={() => actions.openPanel('interview')}>
           {says.interview}
         </button>
