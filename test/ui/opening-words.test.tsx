@@ -69,7 +69,7 @@ describe('the opening', () => {
       'Last write wins: the replicas settle on ₹200. Asha’s ₹400 was confirmed, then overwritten.',
     );
     expect(board()).toContain('₹700 was paid from ₹500.');
-    expect(await screen.findByRole('dialog')).toHaveTextContent(
+    expect(await screen.findByRole('dialog', {}, SOON)).toHaveTextContent(
       'In a network partition you can have every answer right (CP), or every request answered (AP). Not both. That is CAP.',
     );
   });
@@ -86,7 +86,9 @@ describe('the opening', () => {
     expect(said.get('settled')).toContain('₹400');
     expect(board()).toContain(verdict.paidFrom({ paid: 700, had: 500 }));
     expect(new Set(said.values()).size).toBeGreaterThanOrEqual(10);
-    const all = [...said.values(), (await screen.findByRole('dialog')).textContent].join(' ');
+    const all = [...said.values(), (await screen.findByRole('dialog', {}, SOON)).textContent].join(
+      ' ',
+    );
     const terms =
       'replica,partition,leader,majority,mode,CP,AP,violation,linearizable,last write wins';
     expect(

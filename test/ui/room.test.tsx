@@ -62,7 +62,7 @@ describe('a clicker alone', () => {
       /^Next: the same taps, under “Refuse rather than be wrong”/,
       /^Next: everything is repaired/,
       /^Next: the whole story/,
-      /^One family wallet/,
+      /^One wallet, two phones/,
     ];
     let from = 0;
     for (const sentence of wanted) {

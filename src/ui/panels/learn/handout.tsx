@@ -119,7 +119,12 @@ function Task({
       )}
       <figcaption>
         {text}
-        {page && short && <code>{address}</code>}
+        {page && short && (
+          <code>
+            {page}
+            <span>#{short}</span>
+          </code>
+        )}
       </figcaption>
     </figure>
   );
