@@ -10,7 +10,7 @@ export const hi: BillMessages = {
     merge: 'CRDT: मर्ज',
     'later-wins': 'Last write wins',
     'shared-out': 'Escrow: अपना हिस्सा',
-    majority: 'CP: मेजॉरिटी',
+    majority: 'CP: majority',
     floor: (p) => `Floor limit ${rupees(p.amount)}`,
     batch: (p) => `हर ${p.every} में बैच`,
   },

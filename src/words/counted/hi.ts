@@ -9,7 +9,7 @@ export const cablesCut = (n: number): string =>
 
 export function ofCopies(copies: string, where: Where): string {
   if (where === 'anywhere') return copies;
-  return where === 'own-region' ? `अपने रीजन के ${copies}` : `हर रीजन की मेजॉरिटी, यानी ${copies}`;
+  return where === 'own-region' ? `अपने रीजन के ${copies}` : `हर रीजन की majority, यानी ${copies}`;
 }
 
 /** "साउथ बाक़ी से अलग है।", with हैं for several. */

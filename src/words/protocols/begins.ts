@@ -9,7 +9,7 @@ export const BEGINS: Readonly<Record<Mode, Readonly<Record<WordsLanguage, string
     en: 'A majority first puts together what its replicas have: last write wins. What others had confirmed waits until they are back.',
     'hi-Latn':
       'Pehle majority ke replicas apna data milate hain: last write wins. Baaki replicas ne jo confirm kiya tha, woh unke lautne tak rukta hai.',
-    hi: 'पहले मेजॉरिटी के replica अपना डेटा मिलाते हैं: last write wins। बाक़ी replica ने जो कन्फ़र्म किया था, वह उनके लौटने तक रुकता है।',
+    hi: 'पहले majority के replica अपना डेटा मिलाते हैं: last write wins। बाक़ी replica ने जो कन्फ़र्म किया था, वह उनके लौटने तक रुकता है।',
   },
   ap: {
     en: 'Every replica answers at once, from what it has.',

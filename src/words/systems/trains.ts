@@ -210,7 +210,7 @@ export const says: SystemWords<Numbers> = {
       tries: {
         wait: {
           title: 'CP: लाइन काटिए, और बोरीवली का बोर्ड देखिए',
-          see: 'बोरीवली का replica मेजॉरिटी तक नहीं पहुँच सकता।',
+          see: 'बोरीवली का replica majority तक नहीं पहुँच सकता।',
           turns: ['बोरीवली में कबीर का read मना हुआ: consistency बची, availability टूटी।'],
         },
         guess: {
@@ -230,7 +230,7 @@ export const says: SystemWords<Numbers> = {
         },
         control: {
           title: 'CP: इस बार कंट्रोल रूम को अलग कीजिए',
-          see: 'मेजॉरिटी दादर से आगे है, पर वहाँ नया समय नहीं पहुँचता।',
+          see: 'majority दादर से आगे है, पर वहाँ नया समय नहीं पहुँचता।',
           turns: ['कबीर को पुरानी ख़बर मिली, पर stale read नहीं: नया write commit ही नहीं हुआ।'],
           came: (n) =>
             `कंट्रोल रूम ने ${count(n.announced)} बार नया समय भेजा; commit हुए write: ${count(n.arrived)}। दादर से आगे बोर्ड consistent रहे, पर ख़बर पुरानी थी।`,
