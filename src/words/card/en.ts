@@ -62,11 +62,11 @@ export const en = {
     questions: {
       example: [
         'Explain CAP with an example.',
-        'Five station boards are replicas of one timetable. A network partition cuts two off, and then the train is delayed. The majority side can still answer correctly. The other two must choose: say “please wait” and stay linearizable, which is CP, or show the old time, a stale read, which is AP. CAP’s availability means that every working replica answers, so the system cannot guarantee both.',
+        'Five station boards are replicas of one timetable. A network partition cuts two off, and then the train is delayed. The majority side can still answer correctly. The other two must choose: say “please wait” and stay linearizable, which is CP, or show the old time, a stale read, which is AP. CAP’s availability means that every working replica answers without an error, so the system cannot guarantee both.',
       ],
       shop: [
         'CP or AP for a shop?',
-        'I choose per operation, not per shop. Payments and the last item in stock have invariants, so they need linearizable writes through consensus; in a partition the minority side refuses. Cart, search and reviews are AP: stale reads are cheap, and carts can be merged, although a deleted item may come back. I decide by comparing the cost of a refusal with the cost of a wrong yes.',
+        'I choose per operation, not per shop. Payments and the last item in stock have invariants, so they need an atomic check-and-write, for example through consensus; in a partition the minority side refuses. Cart, search and reviews are AP: stale reads are cheap, and carts can be merged, although a deleted item may come back. I decide by comparing the cost of a refusal with the cost of a wrong yes.',
       ],
       eventual: [
         'What is hard about eventual consistency?',
@@ -78,11 +78,11 @@ export const en = {
       ],
       acid: [
         'Is it the C of ACID?',
-        'No. CAP’s C is linearizability: operations on an object fit one order that respects real time, as if there were one copy. ACID’s C means that each transaction preserves the application’s invariants. The closer relative is ACID’s I: serializability orders whole transactions, but need not respect real time. Both together are strict serializability. A stale read can satisfy every invariant and still violate linearizability.',
+        'No. CAP’s C is linearizability: operations on an object fit one order that respects real time, as if there were one copy. ACID’s C means that each transaction preserves the application’s invariants. The closer relative is ACID’s I: serializability orders whole transactions, but need not respect real time. Add real-time order, and it is strict serializability. A stale read can satisfy every invariant and still violate linearizability.',
       ],
       cassandra: [
         'Is Cassandra AP?',
-        'By default, yes, but the consistency level is set per request. At ONE, any side with a replica answers, perhaps with a stale read. At QUORUM the minority side gets errors, yet it is still not linearizable: conflicts are settled by last write wins, and two read-then-write payments can both succeed. That needs a lightweight transaction (LWT), which runs Paxos. LOCAL_QUORUM and LOCAL_SERIAL guard only one data centre.',
+        'Its default is, but the consistency level is set per request. At ONE, any side with a replica answers, perhaps with a stale read. At QUORUM the minority side gets errors, yet it is still not linearizable: last write wins trusts clocks. Also, two read-then-write payments can both succeed. Preventing that needs a lightweight transaction (LWT), which runs Paxos. LOCAL_QUORUM and LOCAL_SERIAL guard only one data centre.',
       ],
       overlap: [
         'Does R + W > N make it strongly consistent?',
@@ -90,7 +90,7 @@ export const en = {
       ],
       pacelc: [
         'What does PACELC add?',
-        'The trade-off on a healthy network. If there is a Partition: Availability or Consistency; Else: Latency or Consistency. A linearizable write waits for a round trip to a quorum; asking only the nearest replica is faster, but allows stale reads. Partitions are rare, while that latency is paid on every request. Abadi classes Dynamo and Cassandra, by default, as PA/EL, and HBase and VoltDB as PC/EC.',
+        'The trade-off on a healthy network. If there is a Partition: Availability or Consistency; Else: Latency or Consistency. A linearizable write waits for a round trip to a quorum; asking only the nearest replica is faster, but allows stale reads. Partitions are rare, while that latency is paid on every write. Abadi classes Dynamo and Cassandra, by default, as PA/EL, and HBase and VoltDB as PC/EC.',
       ],
       timeout: [
         'A payment timed out. What now?',
@@ -98,15 +98,15 @@ export const en = {
       ],
       failures: [
         'How many failures do five replicas survive?',
-        'Two crashes, under Raft or Paxos: 2f + 1 replicas tolerate f. A commit or an election needs a majority, three of five, and any two majorities overlap, so no committed write is lost. Count the configured cluster, not the reachable replicas, or both sides of a partition elect a leader: split brain. Four replicas tolerate only one crash. Byzantine faults need 3f + 1.',
+        'Two crashes, under Raft or Paxos: 2f + 1 replicas tolerate f. A commit or an election needs a majority, three of five, and any two majorities overlap, so no committed write is lost. Count the configured cluster, not the reachable replicas, or both sides of a partition can elect a leader: split brain. Four replicas tolerate only one crash. Byzantine faults need 3f + 1.',
       ],
       spanner: [
         'Does Spanner, or a perfect network, beat CAP?',
-        'No. In a partition Spanner chooses consistency: a write needs a Paxos majority, so the minority side cannot commit. Google’s private network makes partitions rare, not impossible, and high uptime is not CAP’s availability, where every working replica must answer. TrueTime bounds clock uncertainty so that transactions are ordered in real time; it gets no message across a partition. Quorum round trips still cost latency.',
+        'No, and no network is perfect. In a partition Spanner chooses consistency: a write needs a Paxos majority, so the minority side cannot commit. Google’s private network makes partitions rare, not impossible, and high uptime is not CAP’s availability, where every working replica must answer. TrueTime bounds clock uncertainty so that transactions are ordered in real time; it gets no message across a partition. Quorum round trips still cost latency.',
       ],
       proof: [
         'Prove it at the whiteboard.',
-        'Assume both C and A. Two replicas hold ₹500, and every message between them is lost. A client writes ₹100 to the first, which must acknowledge, by availability. Then a client reads the second, which must answer too. It cannot tell this run from one without the write, so it returns ₹500. That violates linearizability. The only ways out, refusing the write or refusing the read, give up availability.',
+        'Assume both C and A. Two replicas hold ₹500, and every message between them is lost. A client writes ₹100 to the first, which must acknowledge, by availability. Then a client reads the second, which must answer too. It cannot tell this run from one without the write, so it returns ₹500. That violates linearizability. The only ways out, refusing or stalling the write or the read, give up availability.',
       ],
     },
   },

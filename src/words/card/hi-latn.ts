@@ -74,7 +74,7 @@ export const hiLatn: CardMessages = {
       ],
       shop: [
         'Online dukaan ke liye CP ya AP?',
-        'Faisla har operation ka alag hota hai. Payment aur stock ke aakhri piece par invariants hain, isliye wahan consensus se linearizable writes chahiye; partition mein minority mana karegi. Cart, search aur reviews AP rahenge: stale read sasta padta hai aur carts merge ho jaate hain, bhale hataya hua item laut aaye. Dekhna yeh hai ki mana karna zyada mehnga hai ya galat haan kehna.',
+        'Faisla har operation ka alag hota hai. Payment aur stock ke aakhri piece par invariants hain, isliye wahan atomic check-and-write chahiye, jaise consensus se; partition mein minority mana karegi. Cart, search aur reviews AP rahenge: stale read sasta padta hai aur carts merge ho jaate hain, bhale hataya hua item laut aaye. Dekhna yeh hai ki mana karna zyada mehnga hai ya galat haan kehna.',
       ],
       eventual: [
         'Eventual consistency mein mushkil kya hai?',
@@ -86,11 +86,11 @@ export const hiLatn: CardMessages = {
       ],
       acid: [
         'Kya yeh ACID wala C hai?',
-        'Nahi. CAP ka C linearizability hai: ek object ke operations asli time ke hisaab se ek order mein baithte hain, jaise ek hi copy ho. ACID ka C kehta hai ki transaction application ke invariants nahi todta. ACID ka I zyada kareeb hai: serializability poore transactions ko order deti hai, par asli time ki shart ke bina. Dono milkar strict serializability hain. Stale read saare invariants nibhakar bhi linearizability tod sakta hai.',
+        'Nahi. CAP ka C linearizability hai: ek object ke operations asli time ke hisaab se ek order mein baithte hain, jaise ek hi copy ho. ACID ka C kehta hai ki transaction application ke invariants nahi todta. ACID ka I zyada kareeb hai: serializability poore transactions ko order deti hai, par asli time ki shart ke bina. Shart lage toh woh strict serializability hai. Stale read saare invariants nibhakar bhi linearizability tod sakta hai.',
       ],
       cassandra: [
         'Kya Cassandra AP hai?',
-        'Default mein haan, par consistency level har request ka alag hota hai. ONE par replica wali har side jawab deti hai, bhale stale ho. QUORUM par minority ko errors milte hain, phir bhi yeh linearizable nahi: conflict last write wins se suljhta hai, aur do read-then-write payments dono ho sakte hain. Iske liye lightweight transaction (LWT) chahiye, jo Paxos chalata hai. LOCAL_QUORUM aur LOCAL_SERIAL sirf ek data centre sambhalte hain.',
+        'Default AP hai, par consistency level har request ka alag hota hai. ONE par replica wali har side jawab deti hai, bhale stale ho. QUORUM par minority ko errors milte hain, phir bhi yeh linearizable nahi: last write wins ghadi par bharosa karta hai. Do read-then-write payments bhi saath ho sakte hain. Rokne ko lightweight transaction (LWT) chahiye, jo Paxos chalata hai. LOCAL_QUORUM aur LOCAL_SERIAL sirf ek data centre sambhalte hain.',
       ],
       overlap: [
         'Kya R + W > N se strong consistency milti hai?',
@@ -98,7 +98,7 @@ export const hiLatn: CardMessages = {
       ],
       pacelc: [
         'PACELC mein naya kya hai?',
-        'Theek chalte network ka trade-off. Agar Partition ho: Availability ya Consistency; Else: Latency ya Consistency. Linearizable write quorum tak round trip ka wait karta hai; sirf paas wale replica se poochna tez hai, par stale read mil sakta hai. Partition kabhi-kabhi hota hai, jabki yeh latency har request par lagti hai. Abadi ke hisaab se Dynamo aur Cassandra default mein PA/EL hain, aur HBase aur VoltDB PC/EC.',
+        'Theek chalte network ka trade-off. Agar Partition ho: Availability ya Consistency; Else: Latency ya Consistency. Linearizable write quorum tak round trip ka wait karta hai; sirf paas wale replica se poochna tez hai, par stale read mil sakta hai. Partition kabhi-kabhi hota hai, jabki yeh latency har write par lagti hai. Abadi ke hisaab se Dynamo aur Cassandra default mein PA/EL hain, aur HBase aur VoltDB PC/EC.',
       ],
       timeout: [
         'Payment timeout ho gaya. Ab kya?',
@@ -106,7 +106,7 @@ export const hiLatn: CardMessages = {
       ],
       failures: [
         'Paanch replicas kitne failures jhel sakte hain?',
-        'Raft ya Paxos mein do crashes: 2f + 1 replicas f crashes jhelte hain. Commit aur election ko majority chahiye, yaani teen. Koi bhi do majorities overlap karti hain, isliye committed write nahi khota. Agar majority poore cluster ki jagah sirf pahunch wale replicas mein gini jaye, toh dono sides leader chun lengi: yeh split brain hai. Chaar replicas ek hi crash jhelte hain. Byzantine faults ke liye 3f + 1 chahiye.',
+        'Raft ya Paxos mein do crashes: 2f + 1 replicas f crashes jhelte hain. Commit aur election ko majority chahiye, yaani teen. Koi bhi do majorities overlap karti hain, isliye committed write nahi khota. Agar majority poore cluster ki jagah sirf pahunch wale replicas mein gini jaye, toh dono sides leader chun sakti hain: yeh split brain hai. Chaar replicas ek hi crash jhelte hain. Byzantine faults ke liye 3f + 1 chahiye.',
       ],
       spanner: [
         'Kya Spanner, ya perfect network, CAP ko hara deta hai?',

@@ -62,7 +62,7 @@ export const hi: CardMessages = {
       ],
       shop: [
         'ऑनलाइन दुकान के लिए CP या AP?',
-        'फ़ैसला हर ऑपरेशन का अलग होता है। पेमेंट और स्टॉक के आख़िरी पीस पर invariant हैं, इसलिए वहाँ consensus से linearizable write चाहिए; partition में छोटा हिस्सा मना करेगा। कार्ट, सर्च और रिव्यू AP रहेंगे: stale read सस्ता पड़ता है और कार्ट मर्ज हो जाते हैं, भले हटाया हुआ सामान लौट आए। देखना यह है कि मना करना ज़्यादा महँगा है या ग़लत हाँ कहना।',
+        'फ़ैसला हर ऑपरेशन का अलग होता है। पेमेंट और स्टॉक के आख़िरी पीस पर invariant हैं, इसलिए वहाँ atomic check-and-write चाहिए, जैसे consensus से; partition में छोटा हिस्सा मना करेगा। कार्ट, सर्च और रिव्यू AP रहेंगे: stale read सस्ता पड़ता है और कार्ट मर्ज हो जाते हैं, भले हटाया हुआ सामान लौट आए। देखना यह है कि मना करना ज़्यादा महँगा है या ग़लत हाँ कहना।',
       ],
       eventual: [
         'Eventual consistency में मुश्किल क्या है?',
@@ -74,11 +74,11 @@ export const hi: CardMessages = {
       ],
       acid: [
         'क्या यह ACID वाला C है?',
-        'नहीं। CAP का C linearizability है: एक ऑब्जेक्ट के ऑपरेशन असली समय के हिसाब से एक क्रम में बैठते हैं, जैसे एक ही कॉपी हो। ACID का C कहता है कि ट्रांज़ैक्शन ऐप्लिकेशन के invariant नहीं तोड़ता। ACID का I ज़्यादा क़रीब है: serializability पूरे ट्रांज़ैक्शनों को क्रम देती है, पर असली समय की शर्त के बिना। दोनों मिलकर strict serializability हैं। Stale read सारे invariant निभाकर भी linearizability तोड़ सकता है।',
+        'नहीं। CAP का C linearizability है: एक ऑब्जेक्ट के ऑपरेशन असली समय के हिसाब से एक क्रम में बैठते हैं, जैसे एक ही कॉपी हो। ACID का C कहता है कि ट्रांज़ैक्शन ऐप्लिकेशन के invariant नहीं तोड़ता। ACID का I ज़्यादा क़रीब है: serializability पूरे ट्रांज़ैक्शनों को क्रम देती है, पर असली समय की शर्त के बिना। शर्त लगे तो वह strict serializability है। Stale read सारे invariant निभाकर भी linearizability तोड़ सकता है।',
       ],
       cassandra: [
         'क्या Cassandra AP है?',
-        'डिफ़ॉल्ट में हाँ, पर consistency level हर रिक्वेस्ट का अलग होता है। ONE पर replica वाला हर हिस्सा जवाब देता है, भले stale हो। QUORUM पर छोटे हिस्से को एरर मिलते हैं, फिर भी यह linearizable नहीं: टकराव last write wins से सुलझता है, और दो read-then-write पेमेंट दोनों हो सकते हैं। इसके लिए lightweight transaction (LWT) चाहिए, जो Paxos चलाता है। LOCAL_QUORUM और LOCAL_SERIAL सिर्फ़ एक डेटा सेंटर सँभालते हैं।',
+        'डिफ़ॉल्ट AP है, पर consistency level हर रिक्वेस्ट का अलग होता है। ONE पर replica वाला हर हिस्सा जवाब देता है, भले stale हो। QUORUM पर छोटे हिस्से को एरर मिलते हैं, फिर भी यह linearizable नहीं: last write wins घड़ी पर भरोसा करता है। दो read-then-write पेमेंट भी साथ हो सकते हैं। रोकने को lightweight transaction (LWT) चाहिए, जो Paxos चलाता है। LOCAL_QUORUM और LOCAL_SERIAL सिर्फ़ एक डेटा सेंटर सँभालते हैं।',
       ],
       overlap: [
         'क्या R + W > N से strong consistency मिलती है?',
@@ -86,7 +86,7 @@ export const hi: CardMessages = {
       ],
       pacelc: [
         'PACELC में नया क्या है?',
-        'ठीक चलते नेटवर्क का trade-off। अगर Partition हो: Availability या Consistency; Else: Latency या Consistency। Linearizable write quorum तक round trip का इंतज़ार करता है; सिर्फ़ पास वाले replica से पूछना तेज़ है, पर stale read मिल सकता है। Partition कभी-कभी होता है, जबकि यह latency हर रिक्वेस्ट पर लगती है। Abadi के हिसाब से Dynamo और Cassandra डिफ़ॉल्ट में PA/EL हैं, और HBase और VoltDB PC/EC।',
+        'ठीक चलते नेटवर्क का trade-off। अगर Partition हो: Availability या Consistency; Else: Latency या Consistency। Linearizable write quorum तक round trip का इंतज़ार करता है; सिर्फ़ पास वाले replica से पूछना तेज़ है, पर stale read मिल सकता है। Partition कभी-कभी होता है, जबकि यह latency हर write पर लगती है। Abadi के हिसाब से Dynamo और Cassandra डिफ़ॉल्ट में PA/EL हैं, और HBase और VoltDB PC/EC।',
       ],
       timeout: [
         'पेमेंट टाइम-आउट हो गया। अब क्या?',
@@ -94,7 +94,7 @@ export const hi: CardMessages = {
       ],
       failures: [
         'पाँच replica कितनी ख़राबियाँ झेल सकते हैं?',
-        'Raft या Paxos में दो क्रैश: 2f + 1 replica f क्रैश झेलते हैं। Commit और election को majority चाहिए, यानी तीन। कोई भी दो majority overlap करती हैं, इसलिए committed write नहीं खोता। अगर majority पूरे क्लस्टर की जगह सिर्फ़ पहुँच वाले replica में गिनी जाए, तो दोनों हिस्से leader चुन लेंगे: यह split brain है। चार replica एक ही क्रैश झेलते हैं। Byzantine fault के लिए 3f + 1 चाहिए।',
+        'Raft या Paxos में दो क्रैश: 2f + 1 replica f क्रैश झेलते हैं। Commit और election को majority चाहिए, यानी तीन। कोई भी दो majority overlap करती हैं, इसलिए committed write नहीं खोता। अगर majority पूरे क्लस्टर की जगह सिर्फ़ पहुँच वाले replica में गिनी जाए, तो दोनों हिस्से leader चुन सकते हैं: यह split brain है। चार replica एक ही क्रैश झेलते हैं। Byzantine fault के लिए 3f + 1 चाहिए।',
       ],
       spanner: [
         'क्या Spanner, या बेहतरीन नेटवर्क, CAP को हरा देता है?',
