@@ -62,7 +62,7 @@ export const en = {
     questions: {
       example: [
         'Explain CAP with an example.',
-        'Five station boards are replicas of one timetable. A network partition cuts two off, and then the train is delayed. The majority side can still answer correctly. The other two must choose: say “please wait” and stay linearizable, which is CP, or show the old time, a stale read, which is AP. CAP’s availability means that every working replica answers without an error, so the system cannot guarantee both.',
+        'Five station boards are replicas of one timetable. A network partition cuts two off, and then the train is delayed. The majority side can still answer correctly. The other two must choose: say “please wait” and stay linearizable, which is CP, or show the old time, a stale read, which is AP. CAP’s availability means that every working replica answers without an error, so the system cannot guarantee both C and A.',
       ],
       shop: [
         'CP or AP for a shop?',
@@ -74,7 +74,7 @@ export const en = {
       ],
       both: [
         'Can I have C and A?',
-        'While nothing fails, yes. As a guarantee, no: you cannot opt out of partitions, so “CA” is not a choice. Crashes cost availability too: with three of five replicas down, the other two have no quorum and must refuse, because a crash and a partition look the same to them. A single node avoids replication, but serves nobody when it is down or unreachable.',
+        'While nothing fails, yes. As a guarantee, no: you cannot opt out of partitions, so “CA” is not a choice. Crashes cost availability too: with three of five replicas down, the other two have no quorum and must refuse to stay consistent, because a crash and a partition look the same to them. A single node avoids replication, but serves nobody when it is down or unreachable.',
       ],
       acid: [
         'Is it the C of ACID?',
@@ -82,11 +82,11 @@ export const en = {
       ],
       cassandra: [
         'Is Cassandra AP?',
-        'Its default is, but the consistency level is set per request. At ONE, any side with a replica answers, perhaps with a stale read. At QUORUM the minority side gets errors, yet it is still not linearizable: last write wins trusts clocks. Also, two read-then-write payments can both succeed. Preventing that needs a lightweight transaction (LWT), which runs Paxos. LOCAL_QUORUM and LOCAL_SERIAL guard only one data centre.',
+        'Its default is, but the consistency level is set per request. At ONE, any side with a replica answers, perhaps with a stale read. At QUORUM the minority side gets errors, yet it is still not linearizable: last write wins trusts clocks. Also, two read-then-write payments can both succeed. A lightweight transaction (LWT), which runs Paxos, prevents that; at LOCAL_SERIAL, only within one data centre.',
       ],
       overlap: [
         'Does R + W > N make it strongly consistent?',
-        'Not by itself. It makes read and write quorums overlap, so a read reaches a replica with the latest completed write. But during an unfinished write, one read can return the new value and a later read the old, unless readers write back first. Sloppy quorums break the overlap, and clock skew breaks last write wins. And a quorum is not a lock: compare-and-set needs consensus.',
+        'Not by itself. It makes read and write quorums overlap, so a read reaches a replica with the latest completed write. But during an unfinished write, one read can return the new value and a later read the old, unless readers write back first. Sloppy quorums can break the overlap, and clock skew can break last write wins. And a quorum is not a lock: compare-and-set needs consensus.',
       ],
       pacelc: [
         'What does PACELC add?',
@@ -98,15 +98,15 @@ export const en = {
       ],
       failures: [
         'How many failures do five replicas survive?',
-        'Two crashes, under Raft or Paxos: 2f + 1 replicas tolerate f. A commit or an election needs a majority, three of five, and any two majorities overlap, so no committed write is lost. Count the configured cluster, not the reachable replicas, or both sides of a partition can elect a leader: split brain. Four replicas tolerate only one crash. Byzantine faults need 3f + 1.',
+        'Two crashes, under Raft or Paxos: 2f + 1 replicas tolerate f. A commit or an election needs a majority, three of five, and any two majorities overlap, so no committed write is lost. Count the configured cluster, not the reachable replicas; otherwise both sides of a partition can elect a leader: split brain. Four replicas tolerate only one crash. Byzantine faults need 3f + 1.',
       ],
       spanner: [
         'Does Spanner, or a perfect network, beat CAP?',
-        'No, and no network is perfect. In a partition Spanner chooses consistency: a write needs a Paxos majority, so the minority side cannot commit. Google’s private network makes partitions rare, not impossible, and high uptime is not CAP’s availability, where every working replica must answer. TrueTime bounds clock uncertainty so that transactions are ordered in real time; it gets no message across a partition. Quorum round trips still cost latency.',
+        'Spanner does not; a perfect network would, but none exists. In a partition Spanner chooses consistency: a write needs a Paxos majority, so the minority side cannot commit. Google’s private network makes partitions rare, not impossible, and high uptime is not CAP’s availability, where every working replica must answer. TrueTime bounds clock uncertainty so that transactions are ordered in real time; it gets no message across a partition. Quorum round trips still cost latency.',
       ],
       proof: [
         'Prove it at the whiteboard.',
-        'Assume both C and A. Two replicas hold ₹500, and every message between them is lost. A client writes ₹100 to the first, which must acknowledge, by availability. Then a client reads the second, which must answer too. It cannot tell this run from one without the write, so it returns ₹500. That violates linearizability. The only ways out, refusing or stalling the write or the read, give up availability.',
+        'Assume both C and A. Two replicas hold ₹500, and every message between them is lost. A client sets it to ₹100 on the first, which must acknowledge, by availability. Then a client reads the second, which must answer too. It cannot tell this run from one without the write, so it returns ₹500. That violates linearizability. The only ways out, refusing or forever stalling the write or the read, give up availability.',
       ],
     },
   },

@@ -90,7 +90,7 @@ export const hiLatn: CardMessages = {
       ],
       cassandra: [
         'Kya Cassandra AP hai?',
-        'Default AP hai, par consistency level har request ka alag hota hai. ONE par replica wali har side jawab deti hai, bhale stale ho. QUORUM par minority ko errors milte hain, phir bhi yeh linearizable nahi: last write wins ghadi par bharosa karta hai. Do read-then-write payments bhi saath ho sakte hain. Rokne ko lightweight transaction (LWT) chahiye, jo Paxos chalata hai. LOCAL_QUORUM aur LOCAL_SERIAL sirf ek data centre sambhalte hain.',
+        'Default AP hai, par consistency level har request ka alag hota hai. ONE par replica wali har side jawab deti hai, bhale stale ho. QUORUM par minority ko errors milte hain, phir bhi yeh linearizable nahi: last write wins ghadi par bharosa karta hai. Do read-then-write payments bhi saath ho sakte hain. Lightweight transaction (LWT) Paxos chalakar isko rokta hai; LOCAL_SERIAL par sirf ek data centre ke andar.',
       ],
       overlap: [
         'Kya R + W > N se strong consistency milti hai?',
@@ -110,7 +110,7 @@ export const hiLatn: CardMessages = {
       ],
       spanner: [
         'Kya Spanner, ya perfect network, CAP ko hara deta hai?',
-        'Nahi. Partition mein Spanner consistency chunta hai: write ko Paxos ki majority chahiye, isliye minority commit nahi kar sakti. Google ke private network mein partition kam hote hain, par namumkin nahi. Achha uptime CAP ki availability nahi hai; woh har chalu replica se jawab maangti hai. TrueTime ghadi ki uncertainty seemit karke transactions ko asli time ka order deta hai; partition ke paar message nahi pahunchata. Quorum ki latency bhi lagti hai.',
+        'Nahi; perfect network hota hi nahi. Partition mein Spanner consistency chunta hai: write ko Paxos ki majority chahiye, isliye minority commit nahi kar sakti. Google ke private network mein partition kam hote hain, par namumkin nahi. Achha uptime CAP ki availability nahi hai; woh har chalu replica se jawab maangti hai. TrueTime ghadi ki uncertainty seemit karke transactions ko asli time ka order deta hai; partition ke paar message nahi pahunchata.',
       ],
       proof: [
         'Whiteboard par prove kijiye.',

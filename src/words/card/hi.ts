@@ -78,7 +78,7 @@ export const hi: CardMessages = {
       ],
       cassandra: [
         'क्या Cassandra AP है?',
-        'डिफ़ॉल्ट AP है, पर consistency level हर रिक्वेस्ट का अलग होता है। ONE पर replica वाला हर हिस्सा जवाब देता है, भले stale हो। QUORUM पर छोटे हिस्से को एरर मिलते हैं, फिर भी यह linearizable नहीं: last write wins घड़ी पर भरोसा करता है। दो read-then-write पेमेंट भी साथ हो सकते हैं। रोकने को lightweight transaction (LWT) चाहिए, जो Paxos चलाता है। LOCAL_QUORUM और LOCAL_SERIAL सिर्फ़ एक डेटा सेंटर सँभालते हैं।',
+        'डिफ़ॉल्ट AP है, पर consistency level हर रिक्वेस्ट का अलग होता है। ONE पर replica वाला हर हिस्सा जवाब देता है, भले stale हो। QUORUM पर छोटे हिस्से को एरर मिलते हैं, फिर भी यह linearizable नहीं: last write wins घड़ी पर भरोसा करता है। दो read-then-write पेमेंट भी साथ हो सकते हैं। Lightweight transaction (LWT) Paxos चलाकर इसे रोकता है; LOCAL_SERIAL पर सिर्फ़ एक डेटा सेंटर के अंदर।',
       ],
       overlap: [
         'क्या R + W > N से strong consistency मिलती है?',
@@ -98,7 +98,7 @@ export const hi: CardMessages = {
       ],
       spanner: [
         'क्या Spanner, या बेहतरीन नेटवर्क, CAP को हरा देता है?',
-        'नहीं। Partition में Spanner consistency चुनता है: write को Paxos की majority चाहिए, इसलिए छोटा हिस्सा commit नहीं कर सकता। Google के निजी नेटवर्क में partition कम होते हैं, पर नामुमकिन नहीं। अच्छा uptime CAP की availability नहीं है; वह हर चालू replica से जवाब माँगती है। TrueTime घड़ी की अनिश्चितता सीमित करके ट्रांज़ैक्शनों को असली समय का क्रम देता है; partition के पार मैसेज नहीं पहुँचाता। Quorum की latency भी लगती है।',
+        'नहीं; परफ़ेक्ट नेटवर्क होता ही नहीं। Partition में Spanner consistency चुनता है: write को Paxos की majority चाहिए, इसलिए छोटा हिस्सा commit नहीं कर सकता। Google के निजी नेटवर्क में partition कम होते हैं, पर नामुमकिन नहीं। अच्छा uptime CAP की availability नहीं है; वह हर चालू replica से जवाब माँगती है। TrueTime घड़ी की अनिश्चितता सीमित करके ट्रांज़ैक्शनों को असली समय का क्रम देता है; partition के पार मैसेज नहीं पहुँचाता।',
       ],
       proof: [
         'बोर्ड पर साबित कीजिए।',
