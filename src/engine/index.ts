@@ -210,6 +210,7 @@ export { cellsOf, conductIn, isAlike, withSettings } from './lesson/rules.ts';
 export type { Conduct } from './lesson/rules.ts';
 export { Reader, markStep, trySpace, walk } from './lesson/walk.ts';
 export type { Cell, Desk, Marked } from './lesson/walk.ts';
+export type { BoxRow, Drawing, FigureBox, QuorumRow } from './lesson/figures.ts';
 export { isSound } from './lesson/worlds.ts';
 export type { Answers, World } from './lesson/worlds.ts';
 

@@ -1,11 +1,12 @@
 /** The sentences of lessons and of all around them: fetched when somebody wants to learn. */
 import type { CardMessages } from './card/en.ts';
 import type { LearnMessages as Around } from './learn/en.ts';
-import type { LessonMessages } from './lessons/en.ts';
+import type { FigureMessages, LessonMessages } from './lessons/en.ts';
 import type { WordsLanguage } from './load.ts';
 
 export interface LearnMessages extends Around, CardMessages {
   readonly lessons: LessonMessages;
+  readonly figures: FigureMessages;
 }
 
 /** Resolves to that language's sentences; rejects when their file cannot be fetched. */

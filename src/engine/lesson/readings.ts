@@ -73,7 +73,7 @@ function copiesOf({ simulation, service }: Observed) {
 }
 
 /** What its sign shows. A board that would not answer shows nothing. */
-function onSign(seen: Observed, host: string): Value | null {
+export function onSign(seen: Observed, host: string): Value | null {
   const { simulation, service, key } = seen;
   const slot = copiesOf(seen).find((copy) => copy.host === host)?.replica.slot;
   if (slot === undefined) return null;
@@ -115,7 +115,7 @@ function answered(seen: Observed, site: string): number | null {
   return Math.floor((100 * closed.filter(isAnswered).length) / closed.length);
 }
 
-function sidesNow({ simulation: { scenario, cuts } }: Observed) {
+export function sidesNow({ simulation: { scenario, cuts } }: Observed) {
   const cut = scenario.fibres.filter((_, index) => cuts[index]! >= 0).map(({ id }) => id);
   return sidesOf(scenario, cut);
 }
@@ -132,6 +132,10 @@ export const stakesOf = (seen: Observed, left: Observed | null): Stakes | null =
 
 const soldIn = (history: readonly OperationRecord[]): number =>
   sum(history.filter(isOk).map(paidBy));
+
+/** As the page's meter counts: of payments from one version each takes part. */
+export const violationsIn = ({ violations }: Measures): number =>
+  new Set(violations.flatMap((one) => (one.kind === 'fork' ? one.versions : [one.blame]))).size;
 
 type Read = (seen: Observed, subject: string, left: Observed | null) => ReadingValue;
 
@@ -153,9 +157,7 @@ const READ: Readonly<Record<ReadingKind, Read>> = {
     const looks = seen.simulation.looks(seen.service, seen.key);
     return copiesOf(seen).filter(({ replica }) => looks[replica.slot]).length;
   },
-  // As the page's meter counts: of payments from one version each takes part.
-  contradictions: ({ measures: { violations } }) =>
-    new Set(violations.flatMap((one) => (one.kind === 'fork' ? one.versions : [one.blame]))).size,
+  contradictions: ({ measures }) => violationsIn(measures),
   stale: ({ measures }) => measures.staleReads,
   oldestMs: ({ measures }) => millis(measures.stale.worstT),
   lost: ({ measures }) => measures.lostWrites.length + (measures.lost ?? 0),

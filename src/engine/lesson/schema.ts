@@ -13,7 +13,7 @@ import { isReadable, readingOf } from './names.ts';
 import { cellsOf, freedomFor, withSettings } from './rules.ts';
 import { scenesOf } from './scenes.ts';
 import type { Scene } from './scenes.ts';
-import { LESSON_LIMITS as MOST } from './types.ts';
+import { FIGURES, LESSON_LIMITS as MOST } from './types.ts';
 import type { Lesson, LessonStep } from './types.ts';
 import { askedIn } from './worlds.ts';
 
@@ -111,6 +111,9 @@ const step = v.strictObject({
   acts: may(list(v.looseObject({ after: time }), MOST.acts)),
   plays: may(time),
   holds: may(conditions),
+  figure: may(
+    v.strictObject({ kind: v.picklist(FIGURES), say: word, runs: may(list(word, 2, 2)) }),
+  ),
   bet: may(v.strictObject({ ask: may(word), options: list(option, MOST.options, 2) })),
   exercise: may(exercise),
 });
@@ -151,9 +154,11 @@ function completed(shape: v.InferOutput<typeof lessonSchema>): Parsed<Lesson> {
 }
 
 /** The keys of `words` that a step says. */
-export const wordsOf = ({ say, bet, exercise }: LessonStep): readonly string[] =>
+export const wordsOf = ({ say, figure, bet, exercise }: LessonStep): readonly string[] =>
   [
     say,
+    figure?.say,
+    ...(figure?.runs ?? []),
     bet?.ask,
     ...(bet?.options.flatMap((one) => [one.say, one.reply, one.why]) ?? []),
     exercise?.hint,
@@ -163,6 +168,8 @@ export const wordsOf = ({ say, bet, exercise }: LessonStep): readonly string[] =
 
 function checkFields({ acts = [], plays = 0, ...step }: LessonStep, scene: Scene): Refused | null {
   if (step.bet && step.exercise) return refused('contradicts', 'bet', either('exercise'));
+  if (step.figure && step.exercise) return refused('contradicts', 'figure', either('exercise'));
+  if (step.figure?.runs && !scene.before) return refused('missing', 'again');
   if (step.gate && acts.length === 0) return refused('missing', 'acts');
   const late = acts.findIndex(({ after }) => after >= plays);
   if (late >= 0)

@@ -64,6 +64,18 @@ export interface Exercise {
 export type LessonRun = Pick<Run, 'scenario' | 'mode' | 'seed'> &
   Partial<Pick<Run, 'settings' | 'interventions'>>;
 
+export const FIGURES = ['reach', 'quorums', 'writes', 'sum', 'newest', 'paths', 'latency'] as const;
+export type FigureKind = (typeof FIGURES)[number];
+
+/** A picture of the run at the end of a step. */
+export interface Figure {
+  readonly kind: FigureKind;
+  /** Its title: a key of `words`. */
+  readonly say: string;
+  /** Keys of `words` that name the run before and this one, where it compares them. */
+  readonly runs?: readonly string[];
+}
+
 export interface LessonStep {
   /** Its caption: a key of `words`; absent: the page names its acts. */
   readonly say?: string;
@@ -84,6 +96,7 @@ export interface LessonStep {
   readonly plays?: Micros;
   /** Without these, at the end of the step, its caption would be untrue. */
   readonly holds?: readonly Condition[];
+  readonly figure?: Figure;
   readonly bet?: Bet;
   readonly exercise?: Exercise;
 }

@@ -4,12 +4,14 @@ import { isSameButHands, sameUntil } from '../scenario/same.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import type { Run, Setting } from '../scenario/types.ts';
 import { allMet, conditionsOf, readingsIn } from './conditions.ts';
+import { drawingOf } from './figures.ts';
+import type { Drawing } from './figures.ts';
 import { observe, readAll, stakesOf } from './readings.ts';
 import type { Observed } from './readings.ts';
 import { cellsOf, withSettings } from './rules.ts';
 import { scenesOf } from './scenes.ts';
 import type { Scene, Sitting } from './scenes.ts';
-import type { Exercise, Lesson, LessonStep, Readings } from './types.ts';
+import type { Exercise, FigureKind, Lesson, LessonStep, Readings } from './types.ts';
 import { judgeAnswers } from './worlds.ts';
 import type { Judged, Stakes } from './worlds.ts';
 
@@ -51,6 +53,10 @@ export class Reader {
     return this.own.at(sitting).simulation.traceHash();
   }
 
+  drawing(kind: FigureKind, { before, ...sitting }: Scene): Drawing {
+    return drawingOf(kind, this.own.at(sitting), () => before && this.left.at(before));
+  }
+
   stakes({ before, ...sitting }: Scene): Stakes | null {
     return stakesOf(this.own.at(sitting), before && this.left.at(before));
   }
@@ -73,6 +79,7 @@ export interface Marked {
   readonly right: readonly number[];
   readonly hash: string;
   readonly desk: Desk | null;
+  readonly drawing: Drawing | null;
 }
 
 const deskOf = (stakes: Stakes | null): Desk | null =>
@@ -91,6 +98,7 @@ export function markStep(step: LessonStep, scene: Scene, reader = new Reader()):
     right: options.flatMap((option, index) => (allMet(option.if, readings) ? [index] : [])),
     hash: reader.hashAt(scene),
     desk: step.exercise?.answers ? deskOf(reader.stakes(scene)) : null,
+    drawing: step.figure ? reader.drawing(step.figure.kind, scene) : null,
   };
 }
 

@@ -59,16 +59,18 @@ export function readingName(tongue: LessonTongue, name: string): string {
 export const readingMeans = (tongue: LessonTongue, name: string): string =>
   readingWords(tongue, name).means;
 
+export function outcomeText({ words: { outcome } }: LessonTongue, value: string): string {
+  if (value === 'failed' || value === 'declined') return outcome[value];
+  if (value === 'unknown') return outcome.pending;
+  return value === 'ok' ? outcome.paid : value;
+}
+
 export function valueText(tongue: LessonTongue, name: string, value: ReadingValue): string {
   const { outcome } = tongue.words;
   const { values } = tongue.says;
   if (value === null) return values.none;
   if (typeof value === 'boolean') return value ? values.yes : values.no;
-  if (typeof value === 'string') {
-    if (value === 'failed' || value === 'declined') return outcome[value];
-    if (value === 'unknown') return outcome.pending;
-    return value === 'ok' ? outcome.paid : value;
-  }
+  if (typeof value === 'string') return outcomeText(tongue, value);
   const { unit } = readingWords(tongue, name);
   if (unit === 'held') return outcome.sees({ sees: value });
   if (unit === 'ms') return duration(value * 1000);

@@ -1,17 +1,22 @@
 /** Data that is no money: likes, seats, and the time of a train. */
 import { ms } from '../../scenario/common.ts';
+import { FANS } from '../../systems/merging/scenario.ts';
 import type { Lesson } from '../types.ts';
 import { SEED, at, checks, cut, heal } from './acts.ts';
 
 const APART = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
 const SEATS = 'services.seats.keys.seats.kind';
+/** The fans stop before the repair, so that the replicas converge on numbers that can be added up. */
+const FANS_STOP = FANS.map(({ id }) => ({ path: `clients.${id}.workload.end`, value: ms(4800) }));
+const NEWEST = { kind: 'newest', say: 'newest' } as const;
 const strategy = (value: string) => [{ path: 'strategy', value }];
 
 export const likes: Lesson = {
   version: 1,
   id: 'likes',
-  run: { scenario: 'merging', seed: SEED },
-  starts: ms(2000),
+  run: { scenario: 'merging', settings: FANS_STOP, seed: SEED },
+  // Before the first like: each city then counts only its own.
+  starts: ms(1000),
   steps: [
     {
       say: 'threeCities',
@@ -32,6 +37,8 @@ export const likes: Lesson = {
       gate: 'hand',
       acts: [at(0, heal(APART))],
       plays: ms(3000),
+      holds: [['agree', 'is', true]],
+      figure: { kind: 'sum', say: 'merged' },
       bet: {
         ask: 'howManyLost',
         options: [
@@ -95,11 +102,15 @@ export const boards: Lesson = {
       acts: [at(0, cut(NORTH)), at(600, kabirLooks)],
       plays: ms(7000),
     },
-    { say: 'waits', holds: [['borivali.shows', 'is', null]] },
+    { say: 'waits', holds: [['borivali.shows', 'is', null]], figure: NEWEST },
     {
       say: 'guesses',
       run: { settings: strategy('guess') },
-      holds: [['borivali.missed', '>=', 1]],
+      holds: [
+        ['borivali.missed', '>=', 1],
+        ['stale', '>=', 1],
+      ],
+      figure: NEWEST,
     },
     {
       say: 'controlOff',
@@ -108,6 +119,7 @@ export const boards: Lesson = {
       gate: 'hand',
       acts: [at(0, cut(['mumbai-central-dadar']))],
       plays: ms(7000),
+      figure: NEWEST,
       bet: {
         ask: 'whatAtDadar',
         options: [

@@ -5,10 +5,13 @@ import { ISLAND, STARTS, at, checks, cut, inMumbai, paid, pays, unanswered } fro
 
 const ONE_STORY = ['contradictions', 'is', 0] as const;
 
+const LATENCY = { kind: 'latency', say: 'latency', runs: ['ap', 'cp'] } as const;
+
 export const sunny: Lesson = {
   version: 1,
   id: 'sunny',
-  run: inMumbai('ap', { path: 'crowd.size', value: 12 }),
+  // The customers stop before a step ends: followers learn of a commit a moment after their leader.
+  run: inMumbai('ap', { path: 'crowd.size', value: 12 }, { path: 'crowd.end', value: ms(6500) }),
   starts: STARTS,
   steps: [
     { say: 'noCut', shown: { service: 'main', key: 'family-1' }, plays: ms(6000) },
@@ -18,6 +21,8 @@ export const sunny: Lesson = {
       again: true,
       run: { mode: 'cp' },
       plays: ms(6000),
+      holds: [['agree', 'is', true]],
+      figure: LATENCY,
       bet: {
         ask: 'howLong',
         options: [
@@ -34,8 +39,8 @@ export const sunny: Lesson = {
         ],
       },
     },
-    { say: 'price', large: true, holds: [['dearerMs', '>=', 1]] },
-    { say: 'otherPrice', holds: [['before.contradictions', '>=', 1], ONE_STORY] },
+    { say: 'price', large: true, holds: [['dearerMs', '>=', 1]], figure: LATENCY },
+    { say: 'otherPrice', holds: [['before.contradictions', '>=', 1], ONE_STORY], figure: LATENCY },
     {
       say: 'quicker',
       again: true,
@@ -76,7 +81,11 @@ export const quorum: Lesson = {
       acts: [at(0, pays('asha', 400)), at(150, pays('ravi', 300))],
       plays: ms(400),
     },
-    { say: 'southRefused', holds: [unanswered('asha'), paid('ravi')] },
+    {
+      say: 'southRefused',
+      holds: [unanswered('asha'), paid('ravi')],
+      figure: { kind: 'reach', say: 'reachThree' },
+    },
     {
       say: 'oneAndFive',
       again: true,
@@ -87,6 +96,7 @@ export const quorum: Lesson = {
       },
       acts: [at(0, pays('asha', 400)), at(150, pays('ravi', 300))],
       plays: ms(400),
+      figure: { kind: 'reach', say: 'reachFive' },
       bet: {
         ask: 'whoCanPay',
         options: [
@@ -121,13 +131,18 @@ export const lock: Lesson = {
       acts: [at(0, pays('asha', 100)), at(120, checks('ravi'))],
       plays: ms(300),
     },
-    { say: 'seesNewest', holds: [['ravi.sees', 'is', 500]] },
+    {
+      say: 'seesNewest',
+      holds: [['ravi.sees', 'is', 500]],
+      figure: { kind: 'quorums', say: 'inTurn' },
+    },
     {
       say: 'sameInstant',
       again: true,
       gate: 'hand',
       acts: [at(0, pays('asha', 400)), at(0, pays('ravi', 300))],
       plays: ms(400),
+      figure: { kind: 'quorums', say: 'atOnce' },
       bet: {
         ask: 'whatTold',
         options: [

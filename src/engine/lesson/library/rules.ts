@@ -6,6 +6,9 @@ import { ISLAND, STARTS, at, checks, cut, heal, inMumbai, paid, pays, unanswered
 const ANDHERI = ['western-line', 'airoli'];
 const NAVI = ['harbour', 'sion-panvel-bridge', 'airoli'];
 
+const REACH = { kind: 'reach', say: 'reach' } as const;
+const LAST_WRITE = { kind: 'writes', say: 'lastWrite' } as const;
+
 export const refuse: Lesson = {
   version: 1,
   id: 'refuse',
@@ -30,6 +33,7 @@ export const refuse: Lesson = {
       say: 'bothTry',
       acts: [at(0, pays('ravi', 300)), at(100, pays('asha', 100))],
       plays: ms(400),
+      figure: REACH,
       bet: {
         ask: 'whoIsPaid',
         options: [
@@ -74,12 +78,17 @@ export const always: Lesson = {
       acts: [at(0, pays('asha', 400)), at(50, pays('ravi', 300))],
       plays: ms(200),
     },
-    { say: 'bothPaid', holds: [paid('asha'), paid('ravi')] },
+    {
+      say: 'bothPaid',
+      holds: [paid('asha'), paid('ravi')],
+      figure: { kind: 'writes', say: 'splitBrain' },
+    },
     {
       say: 'repaired',
       gate: 'hand',
       acts: [at(0, heal(ISLAND))],
       plays: ms(3000),
+      figure: LAST_WRITE,
       bet: {
         ask: 'whatIsLeft',
         options: [
@@ -149,6 +158,7 @@ export const pending: Lesson = {
       acts: cutAfter(40),
       plays: ms(1500),
       holds: [PENDING],
+      figure: { kind: 'paths', say: 'twoRuns', runs: ['early', 'late'] },
       bet: {
         ask: 'whatDoesRaviSee',
         options: [
@@ -207,6 +217,7 @@ export const story: Lesson = {
       gate: 'hand',
       acts: [at(0, pays('asha', 400)), at(100, pays('ravi', 300))],
       plays: ms(400),
+      figure: REACH,
       bet: {
         ask: 'isPaid',
         options: [
@@ -221,6 +232,7 @@ export const story: Lesson = {
       gate: 'hand',
       acts: [at(0, heal(ISLAND))],
       plays: ms(3000),
+      figure: LAST_WRITE,
       bet: {
         ask: 'whatIsLeft',
         options: [

@@ -40,6 +40,7 @@ export const down: Lesson = {
         at(1200, pays('asha', 100)),
       ],
       plays: ms(2300),
+      figure: { kind: 'paths', say: 'oneWay', runs: ['cannotHear', 'notHeard'] },
       bet: {
         ask: 'herPhone',
         options: [
@@ -118,6 +119,8 @@ const twoCities: Scenario = {
 
 const SOME = ['faultless', '>=', 1] as const;
 
+const WORLDS = { kind: 'paths', say: 'worlds', runs: ['first', 'second'] } as const;
+
 export const beat: Lesson = {
   version: 1,
   id: 'beat',
@@ -137,9 +140,11 @@ export const beat: Lesson = {
       acts: [at(0, cut(CABLE)), at(200, checks('ravi'))],
       plays: ms(300),
       holds: [['delhi.shows', 'is', 'before.delhi.shows']],
+      figure: WORLDS,
     },
     {
       say: 'youAnswer',
+      figure: WORLDS,
       bet: {
         ask: 'canYou',
         options: [

@@ -62,6 +62,8 @@ const crowd = (name: string, of: string, workload: Workload): ClientSettings[] =
     })),
   );
 
+export const FANS = crowd('fan', 'likes', each({ keys: ['likes'], change: 'add' }));
+
 /** One more in each city, who acts when somebody lets them. */
 const byHand = (names: readonly string[], key: string): ClientSettings[] =>
   CITIES.map((city, i) => ({
@@ -112,7 +114,7 @@ export const merging: Scenario = {
   },
   clients: [
     ...FRIENDS,
-    ...crowd('fan', 'likes', each({ keys: ['likes'], change: 'add' })),
+    ...FANS,
     ...crowd('buyer', 'seats', each({ keys: ['seats'], start: ms(12_000) })),
     ...byHand(['sunita', 'arjun', 'farah'], 'likes'),
     ...byHand(['imran', 'priya', 'joseph'], 'seats'),

@@ -52,6 +52,7 @@ export function Result({ tongue, progress, lesson, step }: StepProps) {
   const reply = textOf(tongue, lesson, (own === right ? undefined : own?.reply) ?? right.why);
   return (
     <div className="lesson-result">
+      <p className="lesson-asked">{askText(tongue, lesson, step.bet!)}</p>
       {own && (
         <p className="lesson-own">
           <Tick is={own === right ? 'met' : 'wrong'} />{' '}

@@ -15,6 +15,7 @@ import type { Spoken } from '../../panels/learn/kit.ts';
 import { readingText, stepText, textOf } from '../../told/lesson-text.ts';
 import { Options, Result } from './bet.tsx';
 import { Desk } from './desk.tsx';
+import { Figure, StaleNote } from './figure.tsx';
 import type { StepProps } from './step.ts';
 import { Task } from './task.tsx';
 import { useLessonKeys } from './use-lesson-keys.ts';
@@ -104,6 +105,7 @@ function Step(props: StepProps) {
     stepText(tongue, { lesson, step, scenario }, marked?.readings ?? null);
   const isSaid = progress.scenes[progress.step]?.part === 'say';
   const isUntrue = progress.phase === 'over' && marked?.holds === false;
+  const drawing = progress.phase === 'over' ? marked?.drawing : null;
   return (
     <div
       className="lesson"
@@ -132,6 +134,8 @@ function Step(props: StepProps) {
           </p>
         )}
       </div>
+      {drawing && <Figure {...props} drawing={drawing} />}
+      {progress.phase === 'over' && !step.exercise && !isSaid && <StaleNote tongue={tongue} />}
       {below === 'bet' && <Options key={progress.visit} {...props} />}
       {below === 'task' && <Task key={progress.visit} {...props} />}
       {below === 'desk' && <Desk key={progress.visit} {...props} />}

@@ -1,0 +1,238 @@
+/** What a step's figure draws: facts from the run's history and replicas, without words. README.md lists the kinds. */
+import type { Shown } from '../data/record.ts';
+import type { OperationRecord } from '../history/history.ts';
+import type { Content, Micros, Outcome } from '../model.ts';
+import { createSimulation } from '../scenario/create.ts';
+import { paidBy } from './books.ts';
+import { onSign, sidesNow, violationsIn } from './readings.ts';
+import type { Observed } from './readings.ts';
+import type { FigureKind } from './types.ts';
+
+/** One fact in a row of boxes. */
+export interface FigureBox {
+  readonly is: 'payer' | 'reader' | 'replica' | 'read' | 'wrote' | 'sent' | 'site' | 'all';
+  /** Id of its client, host or site. */
+  readonly of: string;
+  /** Null: nothing was asked, or nothing is shown. */
+  readonly value: { readonly data: number; readonly shown: Shown | null } | Outcome | null;
+  readonly note?: 'stale' | 'lost' | 'kept' | 'refused' | 'leader';
+  /** What joins it to the box before. `out`, `in`: messages pass only from that box, or only to it. */
+  readonly link?: 'then' | 'whole' | 'cut' | 'out' | 'in' | 'plus' | 'equals';
+}
+
+export interface BoxRow {
+  /** Of a row that is one payment. */
+  readonly payment?: { readonly client: string; readonly amount: number; readonly at: Micros };
+  readonly boxes: readonly FigureBox[];
+}
+
+/** The replicas that a request read, wrote, or could reach. */
+export interface QuorumRow {
+  readonly client: string;
+  readonly did: 'read' | 'wrote' | 'reached';
+  /** The value read or written; of `reached`, how many replicas were needed. */
+  readonly value: number;
+  readonly hosts: readonly string[];
+  readonly at: Micros;
+  /** In the last row of a payment. */
+  readonly outcome: Outcome | null;
+}
+
+export type Drawing =
+  | { readonly as: 'boxes'; readonly rows: readonly BoxRow[] }
+  | { readonly as: 'grid'; readonly hosts: readonly string[]; readonly rows: readonly QuorumRow[] }
+  | {
+      readonly as: 'bars';
+      readonly rows: readonly { readonly p50: Micros; readonly violations: number }[];
+    };
+
+const hostsOf = ({ simulation, service }: Observed) => simulation.scenario.services[service]!.hosts;
+const hostOf = (seen: Observed, one: OperationRecord): string => hostsOf(seen)[one.replica]!;
+const clientOf = ({ simulation }: Observed, one: OperationRecord): string =>
+  simulation.scenario.clients[one.client]!.id;
+const requestsIn = ({ history, key }: Observed) => history.filter(({ op }) => op.key === key);
+const paymentsIn = (seen: Observed) => requestsIn(seen).filter((one) => one.byHand && paidBy(one));
+const sideOf = (seen: Observed, host: string): readonly string[] =>
+  hostsOf(seen).filter((other) =>
+    sidesNow(seen).some(({ hosts }) => hosts.includes(host) && hosts.includes(other)),
+  );
+
+function valueOf({ simulation, service, key }: Observed, content?: Content | null) {
+  if (!content || content.data === null) return null;
+  return { data: content.data, shown: simulation.show(service, key, content) };
+}
+
+function linkOf(seen: Observed, from: string, to: string): 'whole' | 'cut' | 'out' | 'in' {
+  const passes = (a: string, b: string): boolean =>
+    sideOf(seen, a).includes(b) &&
+    !seen.simulation.faults.blocked.some((pair) => pair[0] === a && pair[1] === b);
+  if (passes(from, to)) return passes(to, from) ? 'whole' : 'out';
+  return passes(to, from) ? 'in' : 'cut';
+}
+
+const replicaBox = (seen: Observed, host: string): FigureBox => ({
+  is: 'replica',
+  of: host,
+  value: valueOf(seen, onSign(seen, host)),
+});
+
+/** Of the last few payments: what each one's replica could reach, and what the mode needs. */
+function reach(seen: Observed): Drawing {
+  const hosts = hostsOf(seen);
+  const { read, write } = seen.simulation.scenario.services[seen.service]!;
+  const majority = Math.floor(hosts.length / 2) + 1;
+  const mode = seen.simulation.mode(seen.service);
+  const levels = [read, write].map((level) => (typeof level === 'number' ? level : majority));
+  const needed = { ap: 1, cp: majority, tunable: Math.max(...levels) }[mode];
+  const latest = new Map(paymentsIn(seen).map((one) => [one.client, one]));
+  const rows = [...latest.values()].map((one) => ({
+    client: clientOf(seen, one),
+    did: 'reached' as const,
+    value: one.reply?.gathered?.need ?? needed,
+    hosts: sideOf(seen, hostOf(seen, one)),
+    at: one.invokedAt,
+    outcome: one.outcome,
+  }));
+  return { as: 'grid', hosts, rows };
+}
+
+/** The read and write quorums of confirmed requests, in the order in which they were complete. */
+function quorums(seen: Observed): Drawing {
+  const hosts = hostsOf(seen);
+  // Only the replicas' notes say who acknowledged a write, and a lesson's run keeps none.
+  const noted = createSimulation(
+    { ...seen.simulation.run, interventions: [...seen.acts] },
+    { notes: true },
+  );
+  noted.runUntil(seen.simulation.now);
+  const confirmed = requestsIn(seen).filter((one) => one.byHand && one.outcome === 'ok');
+  const rows = confirmed.flatMap((one): QuorumRow[] => {
+    const notes = noted.notes.filter(({ note }) => note['operation'] === one.id);
+    const writing = notes.find(({ note }) => note['phase'] === 'write');
+    const acknowledged = notes.find(({ note }) => note.kind === 'acknowledged');
+    const row = (did: QuorumRow['did'], value: number, by: readonly number[], at: Micros) => ({
+      client: clientOf(seen, one),
+      did,
+      value,
+      hosts: by.map((replica) => hosts[replica]!),
+      at,
+      outcome: did === 'wrote' ? one.outcome : null,
+    });
+    const readAt = writing?.time ?? one.finishedAt;
+    const read = row('read', one.seen?.data ?? 0, one.reply?.answeredBy ?? [], readAt);
+    // What a read writes is a read repair.
+    if (!acknowledged || one.op.f === 'read') return [read];
+    return [read, row('wrote', one.data ?? 0, acknowledged.note['by'] as number[], one.finishedAt)];
+  });
+  return { as: 'grid', hosts, rows: rows.toSorted((a, b) => a.at - b.at) };
+}
+
+/** Each confirmed payment: what it read and wrote, and whether that write has survived. */
+function writes(seen: Observed): Drawing {
+  const { agree, lostWrites } = seen.measures;
+  const confirmed = paymentsIn(seen).filter(({ outcome }) => outcome === 'ok');
+  const rows = confirmed.map((one): BoxRow => {
+    const [client, of] = [clientOf(seen, one), hostOf(seen, one)];
+    const isLost = lostWrites.some(({ version }) => version === one.id);
+    const wrote = valueOf(seen, { data: one.data ?? null });
+    return {
+      payment: { client, amount: paidBy(one), at: one.invokedAt },
+      boxes: [
+        { is: 'read', of, value: valueOf(seen, one.seen) },
+        {
+          is: 'wrote',
+          of,
+          value: wrote,
+          link: 'then',
+          ...(agree && { note: isLost ? 'lost' : 'kept' }),
+        },
+        { is: 'payer', of: client, value: one.outcome, link: 'then' },
+      ],
+    };
+  });
+  return { as: 'boxes', rows };
+}
+
+/** Changes confirmed at each site, and what the replicas hold once they agree. */
+function sum(seen: Observed): Drawing {
+  const { sites } = seen.simulation.scenario;
+  const changes = requestsIn(seen).filter(({ op, outcome }) => op.f !== 'read' && outcome === 'ok');
+  const boxes = [...new Set(changes.map(({ place }) => place))]
+    .toSorted((a, b) => a - b)
+    .map((site, index): FigureBox => {
+      const data = changes.filter(({ place }) => place === site).length;
+      const link = index > 0 && { link: 'plus' as const };
+      return { is: 'site', of: sites[site]!.id, value: { data, shown: null }, ...link };
+    });
+  const all = replicaBox(seen, hostsOf(seen)[0]!);
+  if (seen.measures.agree) boxes.push({ ...all, is: 'all', link: 'equals' });
+  return { as: 'boxes', rows: [{ boxes }] };
+}
+
+/** The newest write that was sent, and what the replicas beyond the partition show. */
+function newest(seen: Observed): Drawing {
+  const last = requestsIn(seen).findLast(({ op, outcome }) => op.f === 'write' && outcome);
+  if (last?.op.f !== 'write') return { as: 'boxes', rows: [] };
+  const from = hostOf(seen, last);
+  const beyond = hostsOf(seen).filter((host) => !sideOf(seen, from).includes(host));
+  const refused = last.outcome === 'failed' && { note: 'refused' as const };
+  const boxes = beyond.slice(0, 3).map((host, index): FigureBox => {
+    const held = onSign(seen, host);
+    const isStale = last.outcome === 'ok' && held !== null && held.id !== last.id;
+    const link = linkOf(seen, beyond[index - 1] ?? from, host);
+    return { ...replicaBox(seen, host), link, ...(isStale && { note: 'stale' }) };
+  });
+  const sent: FigureBox = { is: 'sent', of: from, value: valueOf(seen, last.op), ...refused };
+  return { as: 'boxes', rows: [{ boxes: [sent, ...boxes] }] };
+}
+
+/** Each run from the payer's phone to the reader's, or to the leader where nobody reads. */
+function paths(runs: readonly Observed[]): Drawing {
+  const [payer] = runs.flatMap(paymentsIn);
+  if (!payer) return { as: 'boxes', rows: [] };
+  const rows = runs.map((seen): BoxRow => {
+    const { simulation, measures } = seen;
+    const reads = requestsIn(seen).filter(({ op }) => op.f === 'read');
+    const read = reads.findLast(({ byHand }) => byHand);
+    const leader = simulation.replicas.find(
+      ({ slot }) => simulation.facts(slot)?.role === 'leader',
+    );
+    const near = hostOf(seen, payer);
+    const far = hostsOf(seen)[read?.replica ?? leader?.id ?? payer.replica]!;
+    const boxes: FigureBox[] = [
+      { is: 'payer', of: clientOf(seen, payer), value: paymentsIn(seen)[0]?.outcome ?? null },
+      { ...replicaBox(seen, near), link: 'then' },
+      {
+        ...replicaBox(seen, far),
+        link: linkOf(seen, near, far),
+        ...(!read && leader && { note: 'leader' }),
+      },
+    ];
+    if (!read) return { boxes };
+    const stale = measures.staleReads === reads.length && { note: 'stale' as const };
+    const value = valueOf(seen, read.seen);
+    return {
+      boxes: [...boxes, { is: 'reader', of: clientOf(seen, read), value, link: 'then', ...stale }],
+    };
+  });
+  return { as: 'boxes', rows };
+}
+
+const latency = (runs: readonly Observed[]): Drawing => ({
+  as: 'bars',
+  rows: runs.map(({ measures }) => ({
+    p50: measures.latency.write.p50 ?? 0,
+    violations: violationsIn(measures),
+  })),
+});
+
+/** `before` is only run for the kinds that compare two runs. */
+export function drawingOf(
+  kind: FigureKind,
+  seen: Observed,
+  before: () => Observed | null,
+): Drawing {
+  if (kind !== 'paths' && kind !== 'latency')
+    return { reach, quorums, writes, sum, newest }[kind](seen);
+  return { paths, latency }[kind]([before(), seen].filter((one) => one !== null));
+}
