@@ -54,7 +54,7 @@ test('the first lesson by keyboard alone @prove', async ({ page }) => {
   await page.keyboard.press('Enter');
   await expect(button(page, 'Asha: pay ₹100')).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(text(page, /Her payment went to the leader/)).toBeVisible();
+  await expect(text(page, /The leader, the replica that orders writes/)).toBeVisible();
   await enter('Next');
   await expect(text(page, /Andheri is alone/)).toBeVisible();
   await enter('Next');
@@ -70,7 +70,7 @@ test('the first lesson by keyboard alone @prove', async ({ page }) => {
   }
   await expect(text(page, 'Solved.')).toBeVisible();
   await enter('Next');
-  await expect(text(page, /Right-or-nothing refuses/)).toBeVisible();
+  await expect(text(page, /CP stays linearizable by refusing/)).toBeVisible();
 });
 
 test('Pending by roles and names alone, with nothing for axe to find @prove @touch', async ({
@@ -180,17 +180,11 @@ test('the handout is one sheet, and the teacher’s copy a page more @prove', as
 
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
   for (const lesson of LESSONS) {
-    test(`each bet and task of ${lesson.id} fits a cheap phone and a projector, in ${language} @prove`, async ({
+    test(`each bet, figure and task of ${lesson.id} fits a cheap phone and a projector, in ${language} @prove`, async ({
       page,
     }) => {
       const found: string[] = [];
-      await speak(page, language, true);
-      for (const [step, { bet, exercise, say }] of lesson.steps.entries()) {
-        if (!bet && !exercise) continue;
-        await page.goto(`/#${fragmentOf({ lesson, step })}`);
-        const words: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
-        await expect(page.locator('.lesson-caption')).toHaveText(words[lesson.id]![say!]!);
-        await page.locator('.stage:not([data-before], [data-blank]) .lesson-below').waitFor();
+      const look = async (name: string): Promise<void> => {
         // Misfits are not looked for behind a panel.
         await expect(page.getByRole('dialog')).toHaveCount(0);
         for (const [width, height] of [
@@ -207,8 +201,31 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
             ),
           );
           const wrong = [...(await misfits(page)), ...(Math.max(...hidden) > 1 ? ['scrolls'] : [])];
-          found.push(...wrong.map((one) => `${lesson.id} ${say} at ${width}: ${one}`));
+          found.push(...wrong.map((one) => `${lesson.id} ${name} at ${width}: ${one}`));
         }
+      };
+      await speak(page, language, true);
+      for (const [step, { bet, exercise, figure, plays, say }] of lesson.steps.entries()) {
+        if (!bet && !exercise && !figure) continue;
+        await page.goto(`/#${fragmentOf({ lesson, step })}`);
+        const words: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
+        await expect(page.locator('.lesson-caption')).toContainText(
+          words[lesson.id]![say!]!.split('{')[0]!,
+        );
+        const shown = page.locator('.stage:not([data-before], [data-blank])');
+        if (bet || exercise) {
+          await shown.locator('.lesson-below').waitFor();
+          await look(say!);
+        }
+        if (!figure) continue;
+        if (bet) {
+          await page.locator('.lesson-options button').first().click();
+          await page.locator('.lesson-on').click();
+        }
+        // Skips to the end of the step.
+        if (bet && plays) await page.locator('.lesson-on.quiet').click();
+        await shown.locator('.figure').waitFor();
+        await look(figure.say);
       }
       expect(found).toEqual([]);
     });

@@ -4,7 +4,7 @@ import type { OperationRecord } from '../history/history.ts';
 import type { Content, Micros, Outcome } from '../model.ts';
 import { createSimulation } from '../scenario/create.ts';
 import { paidBy } from './books.ts';
-import { onSign, sidesNow, violationsIn } from './readings.ts';
+import { copiesOf, onSign, sidesNow, violationsIn } from './readings.ts';
 import type { Observed } from './readings.ts';
 import type { FigureKind } from './types.ts';
 
@@ -194,11 +194,11 @@ function paths(runs: readonly Observed[]): Drawing {
     const { simulation, measures } = seen;
     const reads = requestsIn(seen).filter(({ op }) => op.f === 'read');
     const read = reads.findLast(({ byHand }) => byHand);
-    const leader = simulation.replicas.find(
-      ({ slot }) => simulation.facts(slot)?.role === 'leader',
+    const leader = copiesOf(seen).find(
+      ({ replica }) => simulation.facts(replica.slot)?.role === 'leader',
     );
     const near = hostOf(seen, payer);
-    const far = hostsOf(seen)[read?.replica ?? leader?.id ?? payer.replica]!;
+    const far = read ? hostOf(seen, read) : (leader?.host ?? near);
     const boxes: FigureBox[] = [
       { is: 'payer', of: clientOf(seen, payer), value: paymentsIn(seen)[0]?.outcome ?? null },
       { ...replicaBox(seen, near), link: 'then' },

@@ -64,7 +64,7 @@ function askedAt({ simulation, history }: Observed, id: string): readonly Operat
 }
 
 /** The service's replicas that run, each with the id of its host. */
-function copiesOf({ simulation, service }: Observed) {
+export function copiesOf({ simulation, service }: Observed) {
   const { services } = simulation.scenario;
   const index = Object.keys(services).indexOf(service);
   return simulation.replicas

@@ -126,7 +126,7 @@ export const en = {
       'Linearizable means as if there were one copy, not that it is true. If reads may be stale, say how old, as these boards do.',
   },
   pending: {
-    title: 'Pending, and idempotency',
+    title: 'Pending: a retry needs idempotency',
     aim: 'A timeout is neither yes nor no',
     tap: 'Asha pays ₹200 in the south. 15 ms after her tap the cables break.',
     notTaken:
@@ -263,7 +263,7 @@ export const en = {
       'Two replicas keep ₹500, one in Mumbai and one in Delhi. Cut the cable between them.',
     shePays: 'First world: Asha pays ₹400 in Mumbai. Then Ravi asks Delhi for the balance.',
     sheDoesNot:
-      'Second world: Asha does not pay. Delhi has heard the the same worlds: nothing. To Delhi they are indistinguishable.',
+      'Second world: Asha does not pay. Delhi has heard the same in both worlds: nothing. To Delhi they are indistinguishable.',
     worlds: 'Two worlds that Delhi cannot tell apart',
     first: 'World 1: Asha pays ₹400',
     second: 'World 2: Asha does not pay',
@@ -335,7 +335,7 @@ export const figures = {
   },
   notes: { stale: 'stale', lost: 'lost', kept: 'kept', refused: 'refused', leader: 'leader' },
   links: { cut: 'cut', out: 'only out', in: 'only in' },
-  same: 'same in both',
+  same: 'the same',
   replicas: 'Replicas',
   overlap: 'Quorums overlap',
   payment: (p: Named & { amount: string; at: string }) => `${p.name} pays ${p.amount} at ${p.at}`,

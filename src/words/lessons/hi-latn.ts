@@ -130,7 +130,7 @@ export const hiLatn: LessonMessages = {
       'Linearizable ka matlab hai jaise ek hi copy ho; sach hona alag baat hai. Agar read stale ho sakta hai, toh uski umar bataiye.',
   },
   pending: {
-    title: 'Pending aur idempotency',
+    title: 'Pending: retry ko idempotency chahiye',
     aim: 'Timeout na haan hai, na inkaar',
     tap: 'South mein Asha ko ₹200 dene hain. Tap ke 15 ms baad cables kat jaati hain.',
     notTaken:

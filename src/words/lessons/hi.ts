@@ -120,7 +120,7 @@ export const hi: LessonMessages = {
       'Linearizable का मतलब है जैसे एक ही कॉपी हो; सच होना अलग बात है। अगर read stale हो सकता है, तो उसकी उम्र बताइए।',
   },
   pending: {
-    title: 'पेंडिंग और idempotency',
+    title: 'पेंडिंग: retry को idempotency चाहिए',
     aim: 'Timeout न हाँ है, न इनकार',
     tap: 'साउथ में आशा को ₹200 देने हैं। टैप के 15 ms बाद केबल कट जाती हैं।',
     notTaken: 'जवाब नहीं आया, यानी timeout: आशा के फ़ोन पर पेंडिंग है। नॉर्थ में रवि को ₹600 दिखे: पैसे नहीं कटे।',

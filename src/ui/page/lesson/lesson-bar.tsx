@@ -64,6 +64,8 @@ export function LessonBar() {
   // A talk goes through several lessons, and leaves parts of them out.
   const stops = stopsOf(progress.talk);
   const stop = stops.findIndex((one) => one.lesson === lesson && one.step === progress.step);
+  // A phone has room for the term of a title, not for its gloss.
+  const [term, gloss] = lesson ? titleOf(tongue, lesson).split(/(?=: )(.*)/s) : [];
   const { label, skips } = onward(tongue, player, progress, scenario);
   return (
     <footer className="bar lesson-bar" aria-label={words.bar.label} data-free={isFree}>
@@ -74,7 +76,10 @@ export function LessonBar() {
             <span>{says.lesson.back}</span>
           </button>
           <button type="button" className="lesson-where" onClick={() => actions.openPanel('parts')}>
-            <b>{titleOf(tongue, lesson)}</b>{' '}
+            <b>
+              {term}
+              <span className="only-wide">{gloss}</span>
+            </b>{' '}
             <span>
               {says.lesson.parts[part]}
               {task > 0 && tasks.length > 1 && ` ${task}`} ·{' '}
