@@ -166,7 +166,8 @@ function Bars({ tongue, rows, runs }: Drawn<'bars'>) {
 
 /** Says why an old value on a phone or a replica is no violation. */
 export function StaleNote({ tongue }: Spoken) {
-  const isBehind = useReplicas(useShell().app).some(({ up, stale }) => up && stale);
+  const running = useReplicas(useShell().app).filter(({ up, value }) => up && value !== null);
+  const isBehind = new Set(running.map(({ value }) => value)).size > 1;
   const isUnread = useApp(
     ({ slice }) =>
       slice.violations.length === 0 &&
