@@ -245,7 +245,7 @@ export const en = {
     pending: 'Pending',
     paid: 'Paid',
     believes:
-      'It still gets the leader’s heartbeats, so it believes all is well. It forwards her payment, which never arrives.',
+      'It still hears the leader, so it forwards her payment. That never arrives: a timeout.',
     noYes: 'A yes has to come from a majority. The others never got the request.',
     stopThem: 'Your turn: stop replicas until no majority is left. Then let Asha pay.',
     twoNoHarm: 'Two do no harm. Stop three, then let her pay.',
@@ -257,7 +257,7 @@ export const en = {
       'A replica cannot tell crashed from cut off from slow. It can only choose a timeout, and what to do after it.',
   },
   beat: {
-    title: 'Beat the CAP theorem',
+    title: 'CAP theorem: try to beat it',
     aim: 'Gilbert and Lynch’s proof, by trying',
     twoMachines:
       'Two replicas keep ₹500, one in Mumbai and one in Delhi. Cut the cable between them.',

@@ -257,7 +257,7 @@ export const hiLatn: LessonMessages = {
     pending: 'Pending',
     paid: 'Paid',
     believes:
-      'Usko leader ki heartbeat milti hai, toh sab theek lagta hai. Woh payment aage bhejta hai, jo kahin nahi pahunchta.',
+      'Leader sunai deta hai, toh woh payment bhej deta hai. Payment pahunchta nahi: timeout.',
     noYes: 'Haan majority se aani thi. Baaki replicas tak request pahunchi hi nahi.',
     stopThem:
       'Aapki baari: itne replicas band kijiye ki majority na bache. Phir Asha se payment karwaiye.',
@@ -271,7 +271,7 @@ export const hiLatn: LessonMessages = {
       'Doosra replica band hai, kata hai ya slow, yeh pata nahi chalta. Bas timeout tay ho sakta hai, aur uske baad kya karna hai.',
   },
   beat: {
-    title: 'CAP theorem ko haraiye',
+    title: 'CAP theorem: harakar dikhaiye',
     aim: 'Gilbert aur Lynch ka proof, khud try karke',
     twoMachines:
       'Do replicas mein ₹500 ka balance hai: ek Mumbai mein, ek Delhi mein. Beech ki cable kaatiye.',
@@ -351,8 +351,8 @@ export const figures: FigureMessages = {
   overlap: 'Quorum overlap',
   payment: (p) => `${p.name} ne ${p.at} par ${p.amount} diye`,
   reached: (p) => `${p.name} ko ${p.have} mile, ${p.need} chahiye`,
-  read: (p) => `${p.name} ka read: ${p.value}`,
-  wrote: (p) => `${p.name} ka write: ${p.value}`,
+  read: (p) => `${p.name}: read ${p.value}`,
+  wrote: (p) => `${p.name}: write ${p.value}`,
   violations: (p) => plural(p.n, 'violation', 'violations'),
   pacelc:
     'Agar *P*artition: *A*vailability ya *C*onsistency. Warna (*E*lse): *L*atency ya *C*onsistency.',

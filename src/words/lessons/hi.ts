@@ -233,8 +233,7 @@ export const hi: LessonMessages = {
     failed: 'फ़ेल, पहले की तरह',
     pending: 'पेंडिंग',
     paid: 'पेमेंट हुआ',
-    believes:
-      'उसे leader की heartbeat मिलती है, तो सब ठीक लगता है। वह पेमेंट आगे भेजता है, जो कहीं नहीं पहुँचता।',
+    believes: 'उसे leader सुनाई देता है, तो वह पेमेंट आगे भेज देता है। पेमेंट पहुँचता नहीं: timeout।',
     noYes: 'हाँ majority से आनी थी। बाक़ी replica तक रिक्वेस्ट पहुँची ही नहीं।',
     stopThem: 'आपकी बारी: इतने replica बंद कीजिए कि majority न बचे। फिर आशा से पेमेंट करवाइए।',
     twoNoHarm: 'दो बंद होने से कुछ नहीं बिगड़ता। तीन बंद कीजिए, फिर आशा से पेमेंट करवाइए।',
@@ -246,7 +245,7 @@ export const hi: LessonMessages = {
       'दूसरा replica बंद है, कटा है या धीमा, यह पता नहीं चलता। बस timeout तय हो सकता है, और उसके बाद क्या करना है।',
   },
   beat: {
-    title: 'CAP theorem को हराइए',
+    title: 'CAP theorem: हराकर दिखाइए',
     aim: 'Gilbert और Lynch का proof, ख़ुद आज़माकर',
     twoMachines: 'दो replica में ₹500 का बैलेंस है: एक मुंबई में, एक दिल्ली में। बीच की केबल काटिए।',
     shePays: 'पहली दुनिया: मुंबई में आशा का ₹400 का पेमेंट होता है। फिर रवि का फ़ोन दिल्ली से बैलेंस पूछता है।',
@@ -318,8 +317,8 @@ export const figures: FigureMessages = {
   overlap: 'Quorum overlap',
   payment: (p) => `${p.name} ने ${p.at} पर ${p.amount} दिए`,
   reached: (p) => `${p.name} को ${p.have} मिले, ${p.need} चाहिए`,
-  read: (p) => `${p.name} का read: ${p.value}`,
-  wrote: (p) => `${p.name} का write: ${p.value}`,
+  read: (p) => `${p.name}: read ${p.value}`,
+  wrote: (p) => `${p.name}: write ${p.value}`,
   violations: (p) => plural(p.n, 'violation', 'violations'),
   pacelc:
     'अगर *P*artition: *A*vailability या *C*onsistency। वरना (*E*lse): *L*atency या *C*onsistency।',
