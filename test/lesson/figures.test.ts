@@ -27,7 +27,7 @@ const boxes = (lesson: Lesson, step: number): string[] =>
   drawn('boxes', lesson, step).rows.map((row) =>
     row.boxes
       .flatMap((box) => [box.link, box.of, numberOf(box) ?? '-', box.note])
-      .filter((part) => part !== undefined && part !== 'then')
+      .filter((part) => part !== undefined && part !== 'next')
       .join(' '),
   );
 const grid = (lesson: Lesson, step: number) =>

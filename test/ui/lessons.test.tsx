@@ -7,17 +7,14 @@ import { LANGUAGES, encodeLink } from '../../src/share/link.ts';
 import { keptDraft } from '../../src/store/lesson/kept.ts';
 import { fragmentOf } from '../../src/store/lesson/links.ts';
 import { draftOf } from '../../src/store/lesson/maker.ts';
-import { playerOf } from '../../src/store/lesson/player.ts';
 import { builtInLesson, stopsOf } from '../../src/store/lesson/talks.ts';
 import { SYSTEMS } from '../../src/store/run/systems.ts';
-import type { Language } from '../../src/store/state/state.ts';
 import { SHOWN_BY } from '../../src/ui/panels/learn/interview-panel.tsx';
 import { loadLearn } from '../../src/words/load-learn.ts';
 
 import { EXAMPLE, lessonOf } from '../lesson/example.ts';
-import { examinerHere } from '../lesson/examiner.ts';
 import solutions from '../lesson/solutions.json' with { type: 'json' };
-import { openHouse } from './house.tsx';
+import { oneButton, openClass } from './open-class.ts';
 import { ISLAND, ms, pay, runOf } from './runs.ts';
 
 vi.setConfig({ testTimeout: 180_000 });
@@ -26,46 +23,8 @@ const PROVE = Boolean(process.env['PROVE']);
 const SOON = { timeout: 60_000 };
 const button = (name: string | RegExp) => screen.getByRole('button', { name });
 const click = (name: string | RegExp) => fireEvent.click(button(name));
-const oneButton = () => document.querySelector<HTMLElement>('.lesson-on')!;
 const said = () => document.querySelector('.lesson-said')?.textContent;
 const press = (key: string) => fireEvent.keyDown(document.activeElement!, { key });
-
-async function openClass(
-  options: { language?: Language; fragment?: string; seeds?: boolean } = {},
-) {
-  const { seeds, ...rest } = options;
-  const { open, work } = examinerHere(seeds);
-  const house = await openHouse({
-    ...rest,
-    free: options.fragment === undefined,
-    prepare: ({ app }) => void playerOf(app, open),
-  });
-  const { app } = house.theatre;
-  const player = playerOf(app);
-  const now = () => player.store.getState();
-  /** Lets the page, its worker and the examiner finish what they have begun. */
-  const settle = async () => {
-    await act(() => vi.dynamicImportSettled());
-    house.settle();
-    act(work);
-    await act(() => vi.dynamicImportSettled());
-  };
-  /** To the end of the step that is playing, as the one button skips there. */
-  const skip = () => {
-    if (now().phase !== 'playing') return;
-    fireEvent.click(oneButton());
-    const { visit } = now();
-    house.until(() => now().phase !== 'playing' || now().visit !== visit);
-    act(work);
-  };
-  const start = async (lesson: Lesson, step = 0, talk = 0) => {
-    act(() => player.start({ lesson, step }, talk));
-    await settle();
-  };
-  await settle();
-  await settle();
-  return { house, app, player, now, settle, skip, start, says: await loadLearn(house.language) };
-}
 
 const pending = builtInLesson('pending')!;
 
@@ -147,41 +106,6 @@ describe('a bet', () => {
     click('Leave lesson');
     await screen.findByRole('button', { name: 'More' }, SOON);
     expect(house.state()).toMatchObject({ lesson: null, stopAt: null });
-  });
-});
-
-describe('a figure', () => {
-  const reveal = async (id: string, step: number) => {
-    const { start, skip, settle } = await openClass();
-    await start(builtInLesson(id)!, step);
-    expect(screen.queryByRole('figure')).toBeNull();
-    click('Just show me');
-    skip();
-    await settle();
-    return screen.getByRole('figure');
-  };
-
-  it('appears only once the bet is over, and shows both reads before both writes', async () => {
-    const rows = within(await reveal('lock', 2)).getAllByRole('rowheader');
-    expect(rows.map(({ textContent }) => textContent)).toEqual([
-      'Asha reads ₹600',
-      'Ravi reads ₹600',
-      'Asha writes ₹200',
-      'Ravi writes ₹300',
-    ]);
-    expect(screen.queryByText(/nobody has read the stale value/)).toBeNull();
-  });
-
-  it('marks what is the same in both worlds', async () => {
-    const figure = await reveal('beat', 3);
-    expect(figure).toHaveTextContent(/World 1.*Mumbai ₹100.*Delhi ₹500.*stale.*World 2/);
-    const marks = within(figure).getAllByText('the same');
-    expect(marks.map(({ style }) => style.gridColumn)).toEqual(['5', '7']);
-  });
-
-  it('comes with the reason why a stale balance is no violation', async () => {
-    expect(await reveal('refuse', 3)).toHaveTextContent(/Ravi reaches 1, needs 3.*Failed/);
-    expect(screen.getByText(/nobody has read the stale value/)).toBeInTheDocument();
   });
 });
 

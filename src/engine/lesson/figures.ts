@@ -1,8 +1,8 @@
 /** What a step's figure draws: facts from the run's history and replicas, without words. README.md lists the kinds. */
-import type { Shown } from '../data/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { Content, Micros, Outcome } from '../model.ts';
 import { createSimulation } from '../scenario/create.ts';
+import type { Simulation } from '../scenario/simulation.ts';
 import { paidBy } from './books.ts';
 import { copiesOf, onSign, sidesNow, violationsIn } from './readings.ts';
 import type { Observed } from './readings.ts';
@@ -14,10 +14,11 @@ export interface FigureBox {
   /** Id of its client, host or site. */
   readonly of: string;
   /** Null: nothing was asked, or nothing is shown. */
-  readonly value: { readonly data: number; readonly shown: Shown | null } | Outcome | null;
+  readonly value:
+    { readonly data: number; readonly shown: ReturnType<Simulation['show']> } | Outcome | null;
   readonly note?: 'stale' | 'lost' | 'kept' | 'refused' | 'leader';
   /** What joins it to the box before. `out`, `in`: messages pass only from that box, or only to it. */
-  readonly link?: 'then' | 'whole' | 'cut' | 'out' | 'in' | 'plus' | 'equals';
+  readonly link?: 'next' | 'whole' | 'cut' | 'out' | 'in' | 'plus' | 'equals';
 }
 
 export interface BoxRow {
@@ -143,10 +144,10 @@ function writes(seen: Observed): Drawing {
           is: 'wrote',
           of,
           value: wrote,
-          link: 'then',
+          link: 'next',
           ...(agree && { note: isLost ? 'lost' : 'kept' }),
         },
-        { is: 'payer', of: client, value: one.outcome, link: 'then' },
+        { is: 'payer', of: client, value: one.outcome, link: 'next' },
       ],
     };
   });
@@ -201,7 +202,7 @@ function paths(runs: readonly Observed[]): Drawing {
     const far = read ? hostOf(seen, read) : (leader?.host ?? near);
     const boxes: FigureBox[] = [
       { is: 'payer', of: clientOf(seen, payer), value: paymentsIn(seen)[0]?.outcome ?? null },
-      { ...replicaBox(seen, near), link: 'then' },
+      { ...replicaBox(seen, near), link: 'next' },
       {
         ...replicaBox(seen, far),
         link: linkOf(seen, near, far),
@@ -212,7 +213,7 @@ function paths(runs: readonly Observed[]): Drawing {
     const stale = measures.staleReads === reads.length && { note: 'stale' as const };
     const value = valueOf(seen, read.seen);
     return {
-      boxes: [...boxes, { is: 'reader', of: clientOf(seen, read), value, link: 'then', ...stale }],
+      boxes: [...boxes, { is: 'reader', of: clientOf(seen, read), value, link: 'next', ...stale }],
     };
   });
   return { as: 'boxes', rows };

@@ -214,7 +214,7 @@ export const en = {
     seesNewest:
       'R + W > N, so every read quorum overlaps every write quorum. Ravi’s read meets Asha’s finished write: {ravi.sees}.',
     inTurn: 'One after the other: the read meets the write',
-    atOnce: 'At once: both read before either writes',
+    atOnce: '₹400 and ₹300 at once: both read, then write',
     sameInstant: 'From ₹600, Asha pays ₹400 and Ravi ₹300 in the same instant.',
     whatTold: 'What are they told?',
     oneDeclined: 'One is declined: the quorums overlap',
@@ -331,7 +331,7 @@ export const figures = {
     wrote: (p: Named) => `${p.name} wrote`,
     sent: (p: Named) => `Sent from ${p.name}`,
     site: (p: Named) => p.name,
-    all: (_: Named): string => 'Every replica',
+    all: (): string => 'Every replica',
   },
   notes: { stale: 'stale', lost: 'lost', kept: 'kept', refused: 'refused', leader: 'leader' },
   links: { cut: 'cut', out: 'only out', in: 'only in' },

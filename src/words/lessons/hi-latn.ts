@@ -224,7 +224,7 @@ export const hiLatn: LessonMessages = {
     seesNewest:
       'R + W > N hai, isliye read aur write quorum mein ek replica hamesha common hai. Ravi ko naya balance mila: {ravi.sees}.',
     inTurn: 'Baari-baari se: read ko naya write mila',
-    atOnce: 'Ek saath: dono read pehle, write baad mein',
+    atOnce: '₹400 aur ₹300 ek saath: pehle dono read',
     sameInstant: 'Wallet mein ₹600 hain. Ek hi pal mein Asha ko ₹400 dene hain, aur Ravi ko ₹300.',
     whatTold: 'Dono ko kya jawab milega?',
     oneDeclined: 'Ek decline hoga: quorums mein overlap hai',

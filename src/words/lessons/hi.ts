@@ -204,7 +204,7 @@ export const hi: LessonMessages = {
     seesNewest:
       'R + W > N है, इसलिए read और write quorum में एक replica हमेशा साझा है। रवि को नया बैलेंस मिला: {ravi.sees}।',
     inTurn: 'बारी-बारी से: read को नया write मिला',
-    atOnce: 'एक साथ: दोनों read पहले, write बाद में',
+    atOnce: '₹400 और ₹300 एक साथ: पहले दोनों read',
     sameInstant: 'वॉलेट में ₹600 हैं। एक ही पल में आशा को ₹400 देने हैं, और रवि को ₹300।',
     whatTold: 'दोनों को क्या जवाब मिलेगा?',
     oneDeclined: 'एक डिक्लाइन होगा: quorum में overlap है',

@@ -1,13 +1,17 @@
 /** Data that is no money: likes, seats, and the time of a train. */
 import { ms } from '../../scenario/common.ts';
-import { FANS } from '../../systems/merging/scenario.ts';
 import type { Lesson } from '../types.ts';
 import { SEED, at, checks, cut, heal } from './acts.ts';
 
 const APART = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
 const SEATS = 'services.seats.keys.seats.kind';
 /** The fans stop before the repair, so that the replicas converge on numbers that can be added up. */
-const FANS_STOP = FANS.map(({ id }) => ({ path: `clients.${id}.workload.end`, value: ms(4800) }));
+const FANS_STOP = ['mumbai', 'delhi', 'bengaluru'].flatMap((city) =>
+  Array.from({ length: 20 }, (_, i) => ({
+    path: `clients.fan-${city}-${i + 1}.workload.end`,
+    value: ms(4800),
+  })),
+);
 const NEWEST = { kind: 'newest', say: 'newest' } as const;
 const strategy = (value: string) => [{ path: 'strategy', value }];
 

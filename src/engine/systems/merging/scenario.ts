@@ -62,8 +62,6 @@ const crowd = (name: string, of: string, workload: Workload): ClientSettings[] =
     })),
   );
 
-export const FANS = crowd('fan', 'likes', each({ keys: ['likes'], change: 'add' }));
-
 /** One more in each city, who acts when somebody lets them. */
 const byHand = (names: readonly string[], key: string): ClientSettings[] =>
   CITIES.map((city, i) => ({
@@ -114,7 +112,7 @@ export const merging: Scenario = {
   },
   clients: [
     ...FRIENDS,
-    ...FANS,
+    ...crowd('fan', 'likes', each({ keys: ['likes'], change: 'add' })),
     ...crowd('buyer', 'seats', each({ keys: ['seats'], start: ms(12_000) })),
     ...byHand(['sunita', 'arjun', 'farah'], 'likes'),
     ...byHand(['imran', 'priya', 'joseph'], 'seats'),

@@ -26,7 +26,7 @@ export function Figure({ tongue, lesson, step, drawing }: StepProps & { drawing:
   );
 }
 
-const LINKS = { then: '›', whole: '⇄', cut: '✕', out: '→', in: '←', plus: '+', equals: '=' };
+const LINKS = { next: '›', whole: '⇄', cut: '✕', out: '→', in: '←', plus: '+', equals: '=' };
 
 function Box({ tongue, box: { is, of, value, note, link } }: Spoken & { box: FigureBox }) {
   const { words } = tongue;
@@ -113,7 +113,6 @@ function Grid({ tongue, hosts, rows }: Drawn<'grid'>) {
               {shortPlaceName(words, host)}
             </th>
           ))}
-          <td />
         </tr>
       </thead>
       <tbody>
