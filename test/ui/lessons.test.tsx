@@ -2,7 +2,6 @@
 import { act, cleanup, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import { LESSONS } from '../../src/engine/index.ts';
-import type { Lesson } from '../../src/engine/index.ts';
 import { LANGUAGES, encodeLink } from '../../src/share/link.ts';
 import { keptDraft } from '../../src/store/lesson/kept.ts';
 import { fragmentOf } from '../../src/store/lesson/links.ts';
