@@ -59,6 +59,7 @@ describe('each lesson is walked to its end, and every option is chosen once', ()
         fireEvent.click(oneButton());
         skip();
         const [right] = now().marks[step]!.right;
+        expect(said()).toContain(words[bet!.ask!]);
         expect(said()).toContain(`${says.bet.runSays}: ${words[bet!.options[right!]!.say!]}`);
         expect(said()).toContain(index === right ? says.bet.right : words[option.reply!]);
         if (index === right) expect(said()).toContain(words[option.why!]);

@@ -1,4 +1,4 @@
-/** The page with a lesson player whose worker runs in the test. */
+/** The page with a lesson player whose worker runs in this thread. */
 import { act, fireEvent } from '@testing-library/react';
 import { vi } from 'vitest';
 import type { Lesson } from '../../src/engine/index.ts';

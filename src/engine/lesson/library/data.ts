@@ -5,13 +5,22 @@ import { SEED, at, checks, cut, heal } from './acts.ts';
 
 const APART = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
 const SEATS = 'services.seats.keys.seats.kind';
+/** The fans stop before the repair, so that the replicas converge on numbers that can be added up. */
+const FANS_STOP = ['mumbai', 'delhi', 'bengaluru'].flatMap((city) =>
+  Array.from({ length: 20 }, (_, i) => ({
+    path: `clients.fan-${city}-${i + 1}.workload.end`,
+    value: ms(4800),
+  })),
+);
+const NEWEST = { kind: 'newest', say: 'newest' } as const;
 const strategy = (value: string) => [{ path: 'strategy', value }];
 
 export const likes: Lesson = {
   version: 1,
   id: 'likes',
-  run: { scenario: 'merging', seed: SEED },
-  starts: ms(2000),
+  run: { scenario: 'merging', settings: FANS_STOP, seed: SEED },
+  // Before the first like: each city then counts only its own.
+  starts: ms(1000),
   steps: [
     {
       say: 'threeCities',
@@ -32,6 +41,8 @@ export const likes: Lesson = {
       gate: 'hand',
       acts: [at(0, heal(APART))],
       plays: ms(3000),
+      holds: [['agree', 'is', true]],
+      figure: { kind: 'sum', say: 'merged' },
       bet: {
         ask: 'howManyLost',
         options: [
@@ -95,11 +106,15 @@ export const boards: Lesson = {
       acts: [at(0, cut(NORTH)), at(600, kabirLooks)],
       plays: ms(7000),
     },
-    { say: 'waits', holds: [['borivali.shows', 'is', null]] },
+    { say: 'waits', holds: [['borivali.shows', 'is', null]], figure: NEWEST },
     {
       say: 'guesses',
       run: { settings: strategy('guess') },
-      holds: [['borivali.missed', '>=', 1]],
+      holds: [
+        ['borivali.missed', '>=', 1],
+        ['stale', '>=', 1],
+      ],
+      figure: NEWEST,
     },
     {
       say: 'controlOff',
@@ -108,6 +123,7 @@ export const boards: Lesson = {
       gate: 'hand',
       acts: [at(0, cut(['mumbai-central-dadar']))],
       plays: ms(7000),
+      figure: NEWEST,
       bet: {
         ask: 'whatAtDadar',
         options: [

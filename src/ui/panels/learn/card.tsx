@@ -35,7 +35,7 @@ export function IntroPanel() {
 }
 
 export function Letters({ tongue }: Spoken) {
-  return (
+  return linkTerms(
     <dl className="learn-letters">
       {Object.entries(tongue.says.card.letters).map(([letter, [word, means]]) => (
         <div key={letter}>
@@ -45,12 +45,12 @@ export function Letters({ tongue }: Spoken) {
           <dd>{means}</dd>
         </div>
       ))}
-    </dl>
+    </dl>,
   );
 }
 
 export function Terms({ terms }: { readonly terms: readonly (readonly string[])[] }) {
-  return (
+  return linkTerms(
     <dl className="learn-terms">
       {terms.map(([term, definition]) => (
         <div key={term}>
@@ -58,7 +58,7 @@ export function Terms({ terms }: { readonly terms: readonly (readonly string[])[
           <dd>{definition}</dd>
         </div>
       ))}
-    </dl>
+    </dl>,
   );
 }
 

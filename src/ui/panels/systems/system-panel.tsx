@@ -86,8 +86,8 @@ function Told({ says, system, gallery }: Place) {
           <tbody>
             {gallery.beside.map(({ episode, run }) => (
               <tr key={episode}>
-                <td>{episode}</td>
-                <td>{numbers && run(numbers)}</td>
+                <td>{linkTerms(episode)}</td>
+                <td>{numbers && linkTerms(run(numbers))}</td>
               </tr>
             ))}
           </tbody>
