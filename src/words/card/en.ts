@@ -62,7 +62,7 @@ export const en = {
     questions: {
       example: [
         'Explain CAP with an example.',
-        'Five station boards are replicas of one timetable. A network partition cuts two off, and then the train is delayed. The majority side can still answer correctly. The other two must choose: say “please wait” and stay linearizable, which is CP, or show the old time, a stale read, which is AP. CAP’s availability means that every working replica answers without an error, so the system cannot guarantee both C and A.',
+        'Five station boards are replicas of one timetable. A network partition cuts two off, and the other three record a delay. That majority can still answer correctly. The other two must choose: say “please wait” and stay linearizable, which is CP, or show the old time, a stale read, which is AP. CAP’s availability means that every working replica answers without an error, so the system cannot guarantee both C and A.',
       ],
       shop: [
         'CP or AP for a shop?',
@@ -74,7 +74,7 @@ export const en = {
       ],
       both: [
         'Can I have C and A?',
-        'While nothing fails, yes. As a guarantee, no: you cannot opt out of partitions, so “CA” is not a choice. Crashes cost availability too: with three of five replicas down, the other two have no quorum and must refuse to stay consistent, because a crash and a partition look the same to them. A single node avoids replication, but serves nobody when it is down or unreachable.',
+        'While nothing fails, yes. As a guarantee, no: you cannot opt out of partitions, so “CA” is not a choice. Crashes cost availability too: with three of five replicas down, the other two have no quorum and must refuse to stay consistent, because a crash and a partition look the same to them. In practice a single node avoids replication, but serves nobody when it is down or unreachable.',
       ],
       acid: [
         'Is it the C of ACID?',
@@ -90,7 +90,7 @@ export const en = {
       ],
       pacelc: [
         'What does PACELC add?',
-        'The trade-off on a healthy network. If there is a Partition: Availability or Consistency; Else: Latency or Consistency. A linearizable write waits for a round trip to a quorum; asking only the nearest replica is faster, but allows stale reads. Partitions are rare, while that latency is paid on every write. Abadi classes Dynamo and Cassandra, by default, as PA/EL, and HBase and VoltDB as PC/EC.',
+        'The trade-off on a healthy network. If there is a Partition: Availability or Consistency; Else: Latency or Consistency. A linearizable write typically waits for a round trip to a quorum; asking only the nearest replica is faster, but allows stale reads. Partitions are rare, while that latency is paid on every write. Abadi classes Dynamo and Cassandra, by default, as PA/EL, and HBase and VoltDB as PC/EC.',
       ],
       timeout: [
         'A payment timed out. What now?',
@@ -102,11 +102,11 @@ export const en = {
       ],
       spanner: [
         'Does Spanner, or a perfect network, beat CAP?',
-        'Spanner does not; a perfect network would, but none exists. In a partition Spanner chooses consistency: a write needs a Paxos majority, so the minority side cannot commit. Google’s private network makes partitions rare, not impossible, and high uptime is not CAP’s availability, where every working replica must answer. TrueTime bounds clock uncertainty so that transactions are ordered in real time; it gets no message across a partition. Quorum round trips still cost latency.',
+        'No. A perfect network would only remove CAP’s premise; none exists. In a partition Spanner chooses consistency: a write needs a Paxos majority, so the minority side cannot commit. Google’s private network makes partitions rare, not impossible, and high uptime is not CAP’s availability, where every working replica must answer. TrueTime bounds clock uncertainty so that transactions are ordered in real time; it gets no message across a partition. Quorum round trips still cost latency.',
       ],
       proof: [
         'Prove it at the whiteboard.',
-        'Assume both C and A. Two replicas hold ₹500, and every message between them is lost. A client sets it to ₹100 on the first, which must acknowledge, by availability. Then a client reads the second, which must answer too. It cannot tell this run from one without the write, so it returns ₹500. That violates linearizability. The only ways out, refusing or forever stalling the write or the read, give up availability.',
+        'Assume both C and A. Two replicas hold ₹500, and every message between them is lost. A client sets it to ₹100 on the first, which must acknowledge, by availability. Then a client reads the second, which must answer too. It cannot tell this run from one without the write, so it returns ₹500. That history is not linearizable. The only ways out, refusing or forever stalling the write or the read, give up availability.',
       ],
     },
   },
