@@ -182,7 +182,7 @@ export type { Claim, Claimed, Deed, System, Try } from './systems/system.ts';
 
 // Ways to pay that say yes first, and their bill.
 export { BATCH } from './data/clearing/record.ts';
-export { FLOOR_LIMIT } from './data/terminal/record.ts';
+export { FLOOR_LIMIT } from './data/flow/tables.ts';
 export type { Bill, Conflict } from './scenario/bill.ts';
 export type { BillSeen, Fared } from './scenario/bill-seen.ts';
 export type { Way } from './scenario/books.ts';

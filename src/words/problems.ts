@@ -61,7 +61,15 @@ export function problemText(
       return problems[problem.kind]({ field });
     case 'duplicate':
     case 'unreachable':
+    case 'endless':
       return problems[problem.kind]({ field, id: text('id') });
+    case 'not-served':
+      return problems[problem.kind]({
+        field,
+        service: text('service'),
+        key: text('key'),
+        act: text('act'),
+      });
     case 'unknown-reference': {
       const what = of(problems.whats, text('what')) ?? text('what');
       const sentence = problems['unknown-reference']({ field, id: text('id'), what });

@@ -46,6 +46,8 @@ const KINDS: Readonly<Record<LinkProblem['kind'], true>> = {
   duplicate: true,
   'unknown-reference': true,
   unreachable: true,
+  endless: true,
+  'not-served': true,
   'too-many-copies': true,
   contradicts: true,
   'not-a-link': true,

@@ -55,6 +55,8 @@ const PARAMETERS = {
   id: 'x',
   with: 'other',
   key: 'k',
+  service: 'bank',
+  act: 'take',
   value: '₹500',
   lamp: 'crashed',
   leads: true,

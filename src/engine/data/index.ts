@@ -1,14 +1,12 @@
 /** All kinds of data, each one record in its folder. */
 import { account } from './account/record.ts';
 import { board } from './board/record.ts';
-import { orders } from './clearing/orders.ts';
 import { clearing } from './clearing/record.ts';
 import { counter } from './counter/record.ts';
 import { rights, shares } from './counter/shares.ts';
+import { flow, orders, payments, saga, terminal, twoPhase } from './flow/record.ts';
 import { ledgerWith } from './ledger/record.ts';
-import { payments, saga, twoPhase } from './payments/record.ts';
 import { set } from './set/record.ts';
-import { terminal } from './terminal/record.ts';
 import { text } from './text/record.ts';
 import { wallet } from './wallet/record.ts';
 
@@ -27,5 +25,6 @@ export const KINDS = {
   terminal,
   orders,
   clearing,
+  flow,
 };
 export type KindName = keyof typeof KINDS;

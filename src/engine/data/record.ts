@@ -14,6 +14,7 @@ import type {
   Outcome,
   ReplicaId,
 } from '../model.ts';
+import type { FlowTable } from './flow/table.ts';
 
 /** What is shown of a content that is more than its number, in the few forms that the page draws. */
 export type Shown =
@@ -70,6 +71,7 @@ export interface Options {
   readonly join?: string;
   readonly limit?: number | 'share';
   readonly every?: Micros;
+  readonly flow?: FlowTable;
 }
 
 /** A rule that answers from now on, and the copy that goes over to it. */
@@ -98,6 +100,8 @@ export interface Call {
   readonly service: string;
   readonly key: Key;
   readonly change: Change;
+  /** The stage that makes it; in the next one its timeout and its pauses begin anew. */
+  readonly stage: string;
   /** Pauses from one time of asking to the next; the last is repeated. */
   readonly pauses: readonly Micros[];
   /** Not first of the nearest copy, which has been silent. */
@@ -143,8 +147,10 @@ export interface Kind {
     readonly every: Micros;
     readonly first: (content: Content) => OperationId | undefined;
   };
-  /** Of a kind that calls: the kind of data that its key holds at the service that it names; default `account`. */
-  readonly home?: string;
+  /** Of a kind that calls: the table that it executes. */
+  readonly flow?: FlowTable;
+  /** The acts that a flow may call. */
+  readonly serves?: readonly string[];
   /** What a key holds for which the scenario gives this number. */
   readonly initial: (written: number) => Content;
   /** What a change leaves behind; null: the answer is no. The same for the same arguments. */

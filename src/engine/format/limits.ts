@@ -2,7 +2,7 @@
 export const LIMITS = {
   /** Characters of a scenario file. */
   text: 1_000_000,
-  /** Containers inside containers; a legal scenario needs 8. */
+  /** Containers inside containers; a legal scenario needs 9. */
   depth: 16,
   sites: 64,
   hosts: 64,
@@ -40,6 +40,9 @@ export const LIMITS = {
   /** Checks of one Pending payment, and micros between two. */
   checks: 1000,
   checkPauseMin: 100_000,
+  /** Stages of a flow, and pauses in the backoff of one. */
+  stages: 32,
+  backoff: 16,
   /** Changes a second that a service is limited to. */
   rate: 100_000,
   /** Weight of a key in a workload, and Zipf exponent of a crowd's wallets. */

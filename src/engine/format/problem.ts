@@ -24,6 +24,10 @@ export type ProblemKind =
   | 'unknown-reference'
   /** No route of fibres joins host `id` to the other hosts of its service. */
   | 'unreachable'
+  /** A stage of a flow leads back to the stage `id`. */
+  | 'endless'
+  /** A flow calls `act` at `key` of `service`, which is not there or does not take it. */
+  | 'not-served'
   /** A level or a number of copies above those there are: `level` of `of`. */
   | 'too-many-copies'
   /** Two fields that cannot both hold; `with` names the other, `how` says why: see Contradiction. */

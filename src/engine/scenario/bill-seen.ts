@@ -1,5 +1,5 @@
 /** One way to pay at one moment, as plain data: its bill, and what became of the last payment of each phone. */
-import { salesOf } from '../data/terminal/record.ts';
+import { paymentsOf } from '../data/flow/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { billOf } from './bill.ts';
 import type { Bill } from './bill.ts';
@@ -21,7 +21,7 @@ export interface BillSeen extends Bill {
 
 /** Of a sale: the terminal's answer says that it approved it by itself. */
 export const wasOffline = ({ id, reply }: OperationRecord): boolean =>
-  salesOf({ data: null, is: reply?.is ?? [] }).some(
+  paymentsOf({ data: null, is: reply?.is ?? [] }).some(
     (sale) => sale.id === id && sale.stage === 'offline',
   );
 

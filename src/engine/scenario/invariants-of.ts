@@ -1,4 +1,5 @@
 /** The invariants of a run: whether each was owed, and how often it was breached. */
+import { undoesCredit } from '../data/flow/table.ts';
 import { KINDS } from '../data/index.ts';
 import { breaches } from '../measure/invariants.ts';
 import type { InvariantName } from '../measure/invariants.ts';
@@ -60,7 +61,7 @@ export function invariantsOf(
   }));
   if (!audit) return own;
   const hasSaga = Object.values(services).some(({ keys = {} }) =>
-    Object.values(keys).some(({ kind }) => kind === KINDS.saga.name),
+    Object.values(keys).some(({ kind, flow = KINDS[kind].flow }) => flow && undoesCredit(flow)),
   );
   const ofBanks: readonly InvariantResult[] = [
     { name: 'money-conserved', promised: true, breaches: count('money-conserved') },

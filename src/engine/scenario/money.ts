@@ -2,10 +2,11 @@
 import { KINDS } from '../data/index.ts';
 import { accountOf, spentOfCancelled } from '../data/account/record.ts';
 import type { Posting } from '../data/account/record.ts';
-import { paymentsOf } from '../data/payments/record.ts';
-import type { Payment } from '../data/payments/record.ts';
-import { isOver } from '../data/payments/stages.ts';
-import { salesOf } from '../data/terminal/record.ts';
+import { paymentsOf } from '../data/flow/record.ts';
+import type { Payment } from '../data/flow/record.ts';
+import { hasEnded } from '../data/flow/table.ts';
+import { isOver } from '../data/flow/tables.ts';
+import type { SwitchStage } from '../data/flow/tables.ts';
 import { stepId } from '../data/record.ts';
 import type { Kind } from '../data/record.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
@@ -58,7 +59,7 @@ export interface Money {
   readonly atFirst: number;
   /** Taken for a payment that is still open, and not given yet. */
   readonly onTheWay: number;
-  /** Taken for sales at card terminals: shops have no accounts here. */
+  /** Taken by flows that credit nobody, such as card sales: shops have no accounts here. */
   readonly paidOut: number;
   /** Beyond what there was at the start; below 0: gone. */
   readonly made: number;
@@ -111,12 +112,16 @@ function destinations({ services }: Scenario, keeperOf: KeeperOf) {
   for (const [index, service] of Object.values(services).entries()) {
     const copy = keeperOf(index);
     if (!copy) continue;
-    for (const { id, stage } of paymentsAt(copy, payersAt(service)))
-      if (isOver(stage)) known.set(id, 'gone');
-    for (const key of keysWhere(service, ({ name }) => name === KINDS.terminal.name)) {
-      for (const { id, stage } of salesOf(copy.protocol.held(copy.state!, key))) {
-        if (stage === 'paid') known.set(id, 'paidOut');
-        else if (['refused', 'bounced', 'reversed'].includes(stage)) known.set(id, 'gone');
+    const kindOf = kindsOf(service);
+    for (const key of Object.keys(service.initial)) {
+      const { flow } = kindOf(key);
+      if (!flow) continue;
+      // A flow that credits no account pays somebody outside the scenario.
+      const paysOut = Object.values(flow.calls).every(({ act }) => !act.endsWith('give'));
+      for (const { id, stage } of paymentsOf(copy.protocol.held(copy.state!, key))) {
+        const { reply, atRisk } = flow.stages[stage]!;
+        const isPaidOut = paysOut && reply === 'ok' && !atRisk;
+        if (hasEnded(flow, stage)) known.set(id, isPaidOut ? 'paidOut' : 'gone');
       }
     }
   }
@@ -131,7 +136,7 @@ export const moneyIn = ({ scenario, replicas }: Running): Money | null =>
     (service) => ahead(replicas, service),
   );
 
-/** `bankerOf`: the copy of a bank whose books count. `callerOf`: that of a switch or a terminal, which may lag. */
+/** `bankerOf`: the copy of a bank whose books count. `callerOf`: that of a service with flows, which may lag. */
 export function moneyBy(scenario: Scenario, bankerOf: KeeperOf, callerOf = bankerOf): Money | null {
   const spentCredits: SpentCredit[] = [];
   const postings = new Map<OperationId, Posting>();
@@ -157,22 +162,23 @@ export function moneyBy(scenario: Scenario, bankerOf: KeeperOf, callerOf = banke
       }
     }
   }
-  const isGiven = (payment: OperationId): boolean =>
-    postings.get(stepId(payment, 1))?.fate === 'done';
   const posted = (payment: OperationId): Posted => ({
     taken: counts(postings.get(stepId(payment, 0))),
-    given: isGiven(payment),
+    given: postings.get(stepId(payment, 1))?.fate === 'done',
     returned: isReturned(postings.get(stepId(payment, 0))),
     cancelled: postings.get(stepId(payment, 1))?.fate === 'undone',
     ready: [0, 1].flatMap((step) => holders.get(stepId(payment, step)) ?? []),
   });
   const destinationOf = destinations(scenario, callerOf);
   const away = { onTheWay: 0, paidOut: 0, gone: 0 };
+  /** By payment: its debits less its credits. */
+  const owed = new Map<OperationId, number>();
   for (const posting of postings.values()) {
-    const { id, amount } = posting;
-    if (amount < 0 && counts(posting) && !isGiven(wishOf(id)))
-      away[destinationOf(wishOf(id))] -= amount;
+    const { id, amount, fate } = posting;
+    if (amount < 0 ? counts(posting) : fate === 'done')
+      owed.set(wishOf(id), (owed.get(wishOf(id)) ?? 0) - amount);
   }
+  for (const [payment, rupees] of owed) away[destinationOf(payment)] += Math.max(0, rupees);
   const { onTheWay, paidOut } = away;
   const made = onAccounts + onTheWay + paidOut - atFirst;
   const change: Money['change'] = (key) => changes.get(key);
@@ -183,15 +189,15 @@ export function moneyBy(scenario: Scenario, bankerOf: KeeperOf, callerOf = banke
 export function paymentsAt(
   { protocol, state }: Keeper,
   payers: readonly Key[],
-): readonly Payment[] {
+): readonly Payment<SwitchStage>[] {
   // The page asks five times a second, and flatMap takes several times as long.
-  const all: Payment[] = [];
-  for (const key of payers) all.push(...paymentsOf(protocol.held(state!, key)));
+  const all: Payment<SwitchStage>[] = [];
+  for (const key of payers) all.push(...paymentsOf<SwitchStage>(protocol.held(state!, key)));
   return all;
 }
 
 /** As far as the copies of each switch that are up know. */
-export function paymentsIn({ scenario, replicas }: Running): readonly Payment[] {
+export function paymentsIn({ scenario, replicas }: Running): readonly Payment<SwitchStage>[] {
   return Object.values(scenario.services).flatMap((service, index) => {
     const copy = ahead(replicas, index);
     return copy ? paymentsAt(copy, payersAt(service)) : [];
@@ -199,5 +205,5 @@ export function paymentsIn({ scenario, replicas }: Running): readonly Payment[] 
 }
 
 /** Those whose end the switch does not know yet. */
-export const openIn = (run: Running): readonly Payment[] =>
+export const openIn = (run: Running): readonly Payment<SwitchStage>[] =>
   paymentsIn(run).filter(({ stage }) => !isOver(stage));

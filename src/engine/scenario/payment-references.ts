@@ -2,20 +2,49 @@
 import { contradiction, unknown } from '../format/checks.ts';
 import type { Refused } from '../format/checks.ts';
 import { refused } from '../format/problem.ts';
+import { calleeOf } from '../data/flow/record.ts';
 import { KINDS } from '../data/index.ts';
 import { bankOf } from '../data/record.ts';
 import type { Kind } from '../data/record.ts';
 import { kindsAmong } from './kinds.ts';
 import { ruleOf } from './presets.ts';
-import type { Scenario } from './types.ts';
+import type { Scenario, ServiceSettings } from './types.ts';
 
 const kindsOf = kindsAmong(KINDS);
 
+type KindAt = (service: string, key: string) => Kind | undefined;
+
+/** Every call of every flow of a service reaches a key that takes it. */
+function checkCallees(id: string, { initial, keys = {} }: ServiceSettings, kindAt: KindAt) {
+  const payers = Object.keys(initial).filter((key) => kindAt(id, key)!.flow);
+  // The named tables rely on a callee that remembers its answers.
+  const homeless = payers.find((payer) => {
+    const { name, flow } = kindAt(id, payer)!;
+    const home = kindAt(bankOf(payer), payer);
+    const acts = Object.values(flow!.calls).map(({ act }) => act);
+    return name !== 'flow' && !(home?.told && acts.every((act) => home.serves?.includes(act)));
+  });
+  if (homeless !== undefined) return unknown('key', homeless, `services.${id}.initial.${homeless}`);
+  for (const [group, { flow }] of Object.entries(keys)) {
+    const own = payers.filter((key) => kindAt(id, key)!.flow === flow);
+    for (const [name, call] of Object.entries(flow?.calls ?? {})) {
+      const path = `services.${id}.keys.${group}.flow.calls.${name}`;
+      for (const party of call.party === 'payee' ? payers : own) {
+        const { service, key } = calleeOf(call, party);
+        if (!call.service && !key.includes(':')) return refused('missing', `${path}.service`);
+        const callee = kindAt(service, key);
+        if (!callee?.serves?.includes(call.act))
+          return refused('not-served', path, { service, key, act: call.act });
+      }
+    }
+  }
+  return null;
+}
+
 export function checkPayments({ services }: Pick<Scenario, 'services'>): Refused | null {
-  const kindAt = (id: string, key: string): Kind | undefined => {
-    const service = Object.hasOwn(services, id) ? services[id] : undefined;
-    return service && Object.hasOwn(service.initial, key) ? kindsOf(service)(key) : undefined;
-  };
+  const kinds = new Map(Object.entries(services).map(([id, one]) => [id, kindsOf(one)]));
+  const kindAt: KindAt = (id, key) =>
+    kinds.has(id) && Object.hasOwn(services[id]!.initial, key) ? kinds.get(id)!(key) : undefined;
   for (const [id, service] of Object.entries(services)) {
     const remembers = Object.keys(service.initial).filter((key) => kindAt(id, key)?.told);
     if (remembers.length === 0) continue;
@@ -35,11 +64,8 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Refused
         expected: `${intervals[0]} µs`,
         received: other,
       });
-    const homeless = remembers.find((key) => {
-      const { calls, home = KINDS.account.name } = kindAt(id, key)!;
-      return calls && kindAt(bankOf(key), key)?.name !== home;
-    });
-    if (homeless !== undefined) return unknown('key', homeless, `${path}.initial.${homeless}`);
+    const homeless = checkCallees(id, service, kindAt);
+    if (homeless) return homeless;
     const stranger = Object.keys(service.raft?.limits ?? {}).find(
       (callee) => !Object.hasOwn(services, callee),
     );

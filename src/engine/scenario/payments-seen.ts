@@ -1,8 +1,8 @@
 /** Payments between banks at one moment, as plain data: the books, what waits, and the last payment of each phone. */
-import { paymentsOf } from '../data/payments/record.ts';
-import type { Payment } from '../data/payments/record.ts';
-import { isOver } from '../data/payments/stages.ts';
-import type { Stage } from '../data/payments/stages.ts';
+import { paymentsOf } from '../data/flow/record.ts';
+import type { Payment } from '../data/flow/record.ts';
+import { isOver } from '../data/flow/tables.ts';
+import type { SwitchStage as Stage } from '../data/flow/tables.ts';
 import { bankOf, fieldsOf } from '../data/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { Hop } from '../measure/ways.ts';
@@ -85,7 +85,7 @@ export interface PaymentsSeen {
 }
 
 type Watched = Omit<Flows, 'payments'>;
-type Known = ReadonlyMap<OperationId, Payment>;
+type Known = ReadonlyMap<OperationId, Payment<Stage>>;
 
 const wishIn = ({ op }: OperationRecord) =>
   op.f === 'update' ? fieldsOf(op.change, 'pay-to') : null;
@@ -140,7 +140,8 @@ function learnedOf(flows: Watched, id: OperationId): Learned | null {
   const inquiry = flows.inquiry(id);
   if (!inquiry) return null;
   const { checks, nextAt, seen, told } = inquiry;
-  const stage = (seen && paymentsOf(seen.content).find((one) => one.id === id)?.stage) ?? null;
+  const stage =
+    (seen && paymentsOf<Stage>(seen.content).find((one) => one.id === id)?.stage) ?? null;
   return { checks, nextAt, last: seen && { stage, at: seen.at }, told };
 }
 

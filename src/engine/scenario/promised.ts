@@ -1,4 +1,6 @@
 /** Whether a run owes an invariant: a guarantee ends with the mode, strategy or setting that gives it. */
+import { undoesCredit } from '../data/flow/table.ts';
+import { KINDS } from '../data/index.ts';
 import type { InvariantName } from '../measure/invariants.ts';
 import type { Micros } from '../model.ts';
 import { valueAt } from './assign.ts';
@@ -50,7 +52,8 @@ function isInForce(played: Played, written: Scenario, strategy: string): boolean
 const merges = ({ join = 'last-writer' }: KeySettings): boolean => join !== 'last-writer';
 const isBounded = (keys: KeySettings): boolean =>
   merges(keys) && (keys.kind === 'shares' || keys.limit === 'share');
-const isIsolated = ({ kind }: KeySettings): boolean => kind !== 'saga';
+const isIsolated = ({ kind, flow = KINDS[kind].flow }: KeySettings): boolean =>
+  !flow || !undoesCredit(flow);
 
 /** Whether some group of keys had a property as the scenario was written, and has it no longer. */
 const loses = (

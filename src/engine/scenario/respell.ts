@@ -33,6 +33,9 @@ const namesIn = (value: unknown): string[] => Object.keys(fieldsOf(value));
 
 function referencesOf(scenario: Fields): References {
   const services = Object.values(fieldsOf(scenario['services']));
+  const flows = services
+    .flatMap((service) => Object.values(fieldsOf(fieldsOf(service)['keys'])))
+    .map((group) => fieldsOf(fieldsOf(group)['flow']));
   const declared: readonly (readonly [fields: readonly string[], names: readonly string[]])[] = [
     [['site', 'a', 'b', 'from', 'to'], idsOf(scenario['sites'])],
     [['fibres'], idsOf(scenario['fibres'])],
@@ -40,6 +43,11 @@ function referencesOf(scenario: Fields): References {
     [['client'], idsOf(scenario['clients'])],
     [['service'], namesIn(scenario['services'])],
     [['key', 'keys'], services.flatMap((service) => namesIn(fieldsOf(service)['initial']))],
+    [['call', 'of'], flows.flatMap((flow) => namesIn(flow['calls']))],
+    [
+      ['start', 'onOk', 'onDeclined', 'onOverload', 'onTimeout', 'onExceeded', 'onCancel'],
+      flows.flatMap((flow) => namesIn(flow['stages'])),
+    ],
     [['promisedIn'], [...MODES, ...namesIn(scenario['strategies'])]],
   ];
   return new Map(

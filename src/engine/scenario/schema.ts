@@ -4,9 +4,6 @@
  * returns a value or a problem and never throws.
  */
 import * as v from 'valibot';
-import { UNITS } from '../data/board/units.ts';
-import { KINDS } from '../data/index.ts';
-import type { KindName } from '../data/index.ts';
 import {
   id,
   integer,
@@ -29,6 +26,7 @@ import { judgeShape, parseShape } from '../format/shape.ts';
 import { INVARIANTS } from '../measure/invariants.ts';
 import { PROTOCOLS } from '../protocol/index.ts';
 import { MODES } from '../protocol/modes.ts';
+import { keySettings } from './key-schema.ts';
 import { allReferenceProblems, checkReferences, checkRunReferences } from './references.ts';
 import { checkStrategies } from './strategies.ts';
 import type { Act, Intervention, Run, Scenario } from './types.ts';
@@ -113,18 +111,7 @@ const service = v.strictObject({
   hosts: list(id, LIMITS.hosts, 1),
   serviceMicros: v.exactOptional(micros(0, LIMITS.service)),
   initial: v.pipe(v.record(key, rupees), v.maxEntries(LIMITS.keys)),
-  keys: v.exactOptional(
-    v.record(
-      key,
-      v.strictObject({
-        kind: v.picklist(Object.keys(KINDS) as KindName[]),
-        join: v.exactOptional(v.picklist(['last-writer', 'merge', 'siblings'])),
-        unit: v.exactOptional(v.picklist(UNITS)),
-        limit: v.exactOptional(v.union([integer(0, LIMITS.money), v.literal('share')])),
-        every: v.exactOptional(timer),
-      }),
-    ),
-  ),
+  keys: v.exactOptional(v.record(key, keySettings)),
   checks: v.exactOptional(
     v.strictObject({
       first: timer,

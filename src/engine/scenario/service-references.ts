@@ -9,6 +9,7 @@ import type { Kind } from '../data/record.ts';
 import { PROTOCOLS } from '../protocol/index.ts';
 import type { ProtocolRecord } from '../protocol/record.ts';
 import { actsOf } from './acts.ts';
+import { checkFlow } from './flow-references.ts';
 import { groundOf } from './ground.ts';
 import type { Names } from './names.ts';
 import { resolveServices } from './presets.ts';
@@ -55,7 +56,7 @@ export function checkServices(scenario: Scenario, known: Names): Refused | null 
 
 /** Only what its kind of data can do with two versions, and counts. */
 function checkKind(
-  { kind, join = 'last-writer', unit, limit, every }: KeySettings,
+  { kind, join = 'last-writer', unit, limit, every, flow }: KeySettings,
   path: string,
 ): Refused | null {
   const takesLimit = kind === 'ledger' || (kind === 'terminal' && limit !== 'share');
@@ -63,6 +64,11 @@ function checkKind(
     return refused('contradicts', `${path}.limit`, { with: `${path}.kind` });
   if (every !== undefined && kind !== 'clearing')
     return refused('contradicts', `${path}.every`, { with: `${path}.kind` });
+  if (flow && kind !== 'flow')
+    return refused('contradicts', `${path}.flow`, { with: `${path}.kind` });
+  if (!flow && kind === 'flow') return refused('missing', `${path}.flow`);
+  const wrong = flow && checkFlow(flow, `${path}.flow`);
+  if (wrong) return wrong;
   const { join: merges, siblings }: Kind = KINDS[kind];
   // Shares that overwrite each other forget what was sold, and sell it again.
   const joins = [

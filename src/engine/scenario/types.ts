@@ -2,16 +2,15 @@
  * A run as data: Run = Scenario + mode + settings + seed + interventions + engineRevision. Everything here is
  * plain JSON. The valibot schema in schema.ts validates it and must stay equal to these types.
  */
-import type { Unit } from '../data/board/units.ts';
-import type { KindName } from '../data/index.ts';
 import type { Latency } from '../format/latency.ts';
 import type { Level } from '../format/level.ts';
 import type { InvariantName } from '../measure/invariants.ts';
 import type { Change, Key, MessageClass, Micros, Replacement } from '../model.ts';
 import type { ProtocolSettings } from '../protocol/index.ts';
 import type { Mode } from '../protocol/modes.ts';
+import type { KeySettings } from './key-schema.ts';
 
-export type { Latency, Level, Mode };
+export type { KeySettings, Latency, Level, Mode };
 
 /** Bumped whenever a golden trace changes or an older run would come out otherwise; revisions.ts says how. */
 export const ENGINE_REVISION = 5;
@@ -112,24 +111,6 @@ export interface Checks {
   growth: number;
   /** Checks for one payment. */
   most: number;
-}
-
-export interface KeySettings {
-  kind: KindName;
-  /**
-   * Two versions that know nothing of each other: the later write wins (default), the kind merges them, or
-   * both stay until somebody writes the next.
-   */
-  join?: 'last-writer' | 'merge' | 'siblings';
-  /** What its number counts; absent: a number and no more. */
-  unit?: Unit;
-  /**
-   * Rupees that are approved without asking anybody. Of a `ledger` that merges: by each copy, until all have
-   * confirmed them; `share`: its part of the balance; absent: any. Of a `terminal`: in one sale; default 500.
-   */
-  limit?: number | 'share';
-  /** Of `clearing`: from one batch to the next; default half an hour. */
-  every?: Micros;
 }
 
 /** A client: a phone (named, acts by hand) or one of a crowd (has a workload). */

@@ -92,6 +92,10 @@ export const en = {
   noChoices: 'This scenario has none.',
   unreachable: (p: { field: string; id: string }) =>
     `${p.field}: no cables join “${p.id}” to the others.`,
+  endless: (p: { field: string; id: string }) =>
+    `${p.field} leads back to stage “${p.id}”, so a payment may never reach an end. To retry a call, use backoff.`,
+  'not-served': (p: { field: string; service: string; key: string; act: string }) =>
+    `${p.field}: service “${p.service}” has no key “${p.key}” that accepts ${p.act}.`,
   'too-many-copies': (p: { field: string; level: string; of: string }) =>
     `${p.field}: the quorum needs ${p.level} replicas, and there are only ${p.of}.`,
   contradicts: (p: { field: string; with: string }) => `${p.field} and ${p.with} cannot both hold.`,

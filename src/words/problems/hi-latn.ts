@@ -83,6 +83,10 @@ export const hiLatn: ProblemMessages = {
   choices: (p) => `Inmein se chuniye: ${p.values}.`,
   noChoices: 'Is scenario mein ek bhi nahi hai.',
   unreachable: (p) => `${p.field}: “${p.id}” ko baaki se koi cable nahi jodti.`,
+  endless: (p) =>
+    `${p.field} wapas stage “${p.id}” par le jaata hai, isliye payment shayad kabhi khatam na ho. Call retry karni ho toh backoff likhiye.`,
+  'not-served': (p) =>
+    `${p.field}: service “${p.service}” mein “${p.key}” naam ki aisi koi key nahi hai jis par ${p.act} chale.`,
   'too-many-copies': (p) =>
     `${p.field}: quorum ke liye ${p.level} replicas chahiye, par hain sirf ${p.of}.`,
   contradicts: (p) => `${p.field} aur ${p.with} saath mein nahi ho sakte.`,

@@ -79,6 +79,10 @@ export const hi: ProblemMessages = {
   choices: (p) => `इनमें से चुनिए: ${p.values}।`,
   noChoices: 'इस सिनेरियो में एक भी नहीं है।',
   unreachable: (p) => `${p.field}: “${p.id}” को बाक़ी से कोई केबल नहीं जोड़ती।`,
+  endless: (p) =>
+    `${p.field} वापस stage “${p.id}” पर ले जाता है, इसलिए पेमेंट शायद कभी ख़त्म न हो। call दोबारा भेजनी हो तो backoff लिखिए।`,
+  'not-served': (p) =>
+    `${p.field}: सर्विस “${p.service}” में “${p.key}” नाम की ऐसी कोई key नहीं है जिस पर ${p.act} चले।`,
   'too-many-copies': (p) => `${p.field}: quorum के लिए ${p.level} replica चाहिए, पर हैं सिर्फ़ ${p.of}।`,
   contradicts: (p) => `${p.field} और ${p.with} साथ में नहीं हो सकते।`,
   contradictions: {

@@ -59,6 +59,7 @@ const BARE = {
   terminal: 'rupees',
   orders: 'rupees',
   clearing: 'rupees',
+  flow: 'rupees',
 } as const;
 
 const OWN: Readonly<Record<string, OwnName>> = {

@@ -1,9 +1,8 @@
 /** Terminals that approve offline, and orders that wait for a batch: each rule, and a mistake that breaks it. */
 import { describe, expect, test } from 'vitest';
-import { orders } from '../../../src/engine/data/clearing/orders.ts';
 import { clearing } from '../../../src/engine/data/clearing/record.ts';
+import { orders, terminal } from '../../../src/engine/data/flow/record.ts';
 import type { Call, Kind } from '../../../src/engine/data/record.ts';
-import { terminal } from '../../../src/engine/data/terminal/record.ts';
 import { ENGINE_REVISION } from '../../../src/engine/index.ts';
 import type { Scenario } from '../../../src/engine/index.ts';
 import { askAgain, refuse, want } from '../../../src/engine/protocol/raft/errands.ts';

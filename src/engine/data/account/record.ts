@@ -109,6 +109,7 @@ export const account: Kind = {
   name: 'account',
   // Only services ask for them: a customer's phone offers none.
   acts: [],
+  serves: [...Object.keys(ACTS), 'settle', 'undo'],
   initial: (written) => contentOf({ balance: written, postings: [] }),
   change,
   told,

@@ -52,6 +52,7 @@ export const clearing: Kind = {
   name: 'clearing',
   // Only order books ask for them: a customer's phone offers none.
   acts: [],
+  serves: ['order'],
   initial: (written) => contentOf({ balance: written, postings: [] }),
   change: (seen, asked, { id = 0 }) => {
     const { balance, postings } = clearingOf(seen);

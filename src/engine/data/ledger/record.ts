@@ -4,7 +4,7 @@
  * far is a matter of its limit.
  */
 import type { Content, Json, OperationId, ReplicaId } from '../../model.ts';
-import { sizeLimit, takenBy } from '../record.ts';
+import { fieldsOf, sizeLimit, takenBy } from '../record.ts';
 import type { At, Kind, Limited } from '../record.ts';
 
 export interface Entry {
@@ -13,6 +13,8 @@ export interface Entry {
   readonly amount: number;
   /** The copy that approved it. */
   readonly by: ReplicaId;
+  /** The entry that no longer counts because of this one, whichever of the two arrives first. */
+  readonly undoes?: OperationId;
 }
 
 export interface Ledger {
@@ -30,8 +32,11 @@ const MOST = 1000;
 export const ledgerOf = ({ data, is }: Content): Ledger =>
   (is as unknown as Ledger | undefined) ?? { from: data ?? 0, entries: [] };
 
-const balanceOf = ({ from, entries }: Ledger): number =>
-  entries.reduce((sum, { amount }) => sum + amount, from);
+function balanceOf({ from, entries }: Ledger): number {
+  const undone = new Set<OperationId>();
+  for (const { undoes } of entries) if (undoes !== undefined) undone.add(undoes);
+  return entries.reduce((sum, { id, amount }) => (undone.has(id) ? sum : sum + amount), from);
+}
 
 const contentOf = (ledger: Ledger): Content => ({
   data: balanceOf(ledger),
@@ -48,13 +53,21 @@ const has = (content: Content, id: OperationId | undefined): boolean =>
   ledgerOf(content).entries.some((entry) => entry.id === id);
 
 const change: Kind['change'] = (seen, asked, { id = 0, replica }) => {
-  if (asked.kind === 'act') return null;
-  if (has(seen, id)) return seen;
   const ledger = ledgerOf(seen);
-  const isShort = asked.kind === 'pay' && balanceOf(ledger) < asked.amount;
-  if (isShort || ledger.entries.length >= MOST) return null;
-  const amount = asked.kind === 'pay' ? -asked.amount : asked.amount;
-  return contentOf({ ...ledger, entries: union(ledger.entries, [{ id, amount, by: replica }]) });
+  const adding = (amount: number, more?: Pick<Entry, 'undoes'>): Content =>
+    contentOf({
+      ...ledger,
+      entries: union(ledger.entries, [{ id, amount, by: replica, ...more }]),
+    });
+  if (ledger.entries.some(({ undoes }) => undoes === id)) return null;
+  if (has(seen, id)) return seen;
+  // A compensation is never refused, not even by a full ledger.
+  const undo = fieldsOf(asked, 'undo');
+  if (undo) return adding(0, { undoes: Number(undo['of']) });
+  if (ledger.entries.length >= MOST) return null;
+  if (asked.kind === 'add') return adding(asked.amount);
+  const taken = asked.kind === 'pay' ? asked.amount : fieldsOf(asked, 'take')?.['amount'];
+  return typeof taken === 'number' && taken <= balanceOf(ledger) ? adding(-taken) : null;
 };
 
 /** Why a change was refused, under a ledger whose own bound is `bound`. */
@@ -124,6 +137,7 @@ function sharedOut(rights: Kind): Partial<Kind> {
 export const ledgerWith = (rights: Kind): Kind => ({
   name: 'ledger',
   only: ['pay', 'add'],
+  serves: ['take', 'undo'],
   initial: (written) => contentOf({ from: written, entries: [] }),
   change,
   limited: limitedBy(null),
@@ -133,6 +147,7 @@ export const ledgerWith = (rights: Kind): Kind => ({
   // What is overwritten has no bounds.
   under: ({ join: joining, limit }) => {
     if (joining !== 'merge' || limit === undefined) return {};
-    return limit === 'share' ? sharedOut(rights) : within(limit);
+    // Neither bound counts what a flow takes.
+    return { ...(limit === 'share' ? sharedOut(rights) : within(limit)), serves: [] };
   },
 });

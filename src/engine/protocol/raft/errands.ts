@@ -67,7 +67,7 @@ export function want(
     if (!known) {
       const first = { attempts: call.elsewhere ? 1 : 0, pauses: 0, nextAt: now, silent: false };
       ask(errands, { call, by, era, since: now, ...first }, now, out);
-    } else if (known.call.patience === call.patience) {
+    } else if (known.call.stage === call.stage) {
       errands.set(call.id, { ...known, call });
     } else {
       // From now on it is wanted with other pauses: as a further attempt, after the first of them.

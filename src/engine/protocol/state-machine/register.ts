@@ -146,6 +146,9 @@ export function createRegisters(
   });
   return {
     initial: first,
+    // Calls of flows arrive in any order, which sessions do not allow; their kinds of data know them by id.
+    remembers: ({ op }) =>
+      op.f === 'update' && op.change.kind === 'act' && kindOf(op.key).serves !== undefined,
     apply: sharing(kindOf, writer),
     read: answer,
     clone: (state) => ({ cells: new Map(state.cells) }),

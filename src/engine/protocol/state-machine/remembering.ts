@@ -39,7 +39,8 @@ export function createRemembering<S extends object>(
   const holding = (inner: S): Remembering => ({ inner, changed: [] });
   return {
     initial: () => holding(registers.initial()),
-    remembers: ({ op }) => kindOf(op.key).told !== undefined,
+    remembers: (request) =>
+      kindOf(request.op.key).told !== undefined || registers.remembers?.(request) === true,
     apply(state, request: Request, index, term) {
       const reply = registers.apply(innerOf(state), request, index, term);
       const { id, op } = request;

@@ -1,0 +1,39 @@
+/** A flow as a scenario writes it: a state machine whose stages call other services. README.md explains each field. */
+import type { Key, Micros } from '../../model.ts';
+
+export interface FlowCall {
+  act: 'take' | 'give' | 'hold-to-take' | 'hold-to-give' | 'settle' | 'undo' | 'order';
+  of?: string;
+  party?: 'payer' | 'payee';
+  key?: Key;
+  service?: string;
+  amount?: number;
+}
+
+export interface FlowStage {
+  call?: string[];
+  onOk?: string;
+  onDeclined?: string;
+  onOverload?: string;
+  onTimeout?: string;
+  timeout?: Micros;
+  backoff?: Micros[];
+  reply?: 'ok' | 'insufficient' | 'returned' | 'partition-limit';
+  atRisk?: boolean;
+}
+
+export interface FlowTable {
+  request: 'pay' | 'pay-to';
+  calls: Record<string, FlowCall>;
+  start: string;
+  stages: Record<string, FlowStage>;
+  limit?: { each?: number; total?: number; onExceeded: string };
+  onCancel?: string;
+  failover?: boolean;
+}
+
+export const hasEnded = ({ stages }: FlowTable, stage: string): boolean => !stages[stage]!.call;
+
+/** Whether a credit can be undone after its payee has spent it, as in a saga. */
+export const undoesCredit = ({ calls }: FlowTable): boolean =>
+  Object.values(calls).some(({ act, of }) => act === 'undo' && calls[of!]!.act === 'give');

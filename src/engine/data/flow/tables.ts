@@ -1,0 +1,155 @@
+/** The flows that have a name. Calls keep their order: their positions are in the ids of old runs. */
+import type { FlowCall, FlowStage, FlowTable } from './table.ts';
+
+const seconds = (...times: number[]): number[] => times.map((time) => time * 1_000_000);
+
+/**
+ * A phone has its answer within 15 s (NPCI circular, April 2025); 6 s for each bank is our division. No call
+ * is retried before its timeout.
+ */
+const ONCE = { timeout: 6_000_000, backoff: seconds(12) };
+/** Stands for the banks' reconciliation, which may take until the next day. */
+const UNTIL_ANSWERED = { backoff: seconds(5, 10, 20, 40, 60) };
+
+const debit: FlowCall = { act: 'take' };
+const credit: FlowCall = { act: 'give', party: 'payee' };
+const refund: FlowCall = { act: 'undo', of: 'debit' };
+const cancel: FlowCall = { act: 'undo', of: 'credit', party: 'payee' };
+
+const TRANSFER = { request: 'pay-to', onCancel: 'dropped', failover: true } as const;
+const ENDS = {
+  paid: { reply: 'ok' },
+  returned: { reply: 'returned' },
+  refused: { reply: 'insufficient' },
+  // Nothing was taken: the payer's bank was overloaded, or the phone cancelled it first.
+  dropped: { reply: 'returned' },
+} as const;
+
+const crediting: FlowStage = { call: ['credit'], onOk: 'paid', onDeclined: 'returning' };
+
+/** Debit, then credit. After a timeout a debit is undone, and a credit is retried until it is answered. */
+export const UPI = {
+  ...TRANSFER,
+  calls: { debit, credit, refund },
+  start: 'taking',
+  stages: {
+    taking: {
+      call: ['debit'],
+      ...ONCE,
+      onOk: 'giving',
+      onDeclined: 'refused',
+      onOverload: 'dropped',
+      onTimeout: 'returning',
+    },
+    giving: { ...crediting, ...ONCE, onTimeout: 'deemed' },
+    deemed: { ...crediting, ...UNTIL_ANSWERED },
+    returning: { call: ['refund'], ...UNTIL_ANSWERED, onOk: 'returned' },
+    ...ENDS,
+  },
+} satisfies FlowTable;
+
+/** A saga (Garcia-Molina and Salem 1987): a credit that timed out is cancelled first, and then refunded. */
+export const SAGA = {
+  ...UPI,
+  calls: { ...UPI.calls, cancel },
+  stages: {
+    ...UPI.stages,
+    giving: { ...UPI.stages.giving, onTimeout: 'cancelling' },
+    cancelling: { call: ['cancel'], ...UNTIL_ANSWERED, onOk: 'returning' },
+  },
+} satisfies FlowTable;
+
+/** A bug: refunds after a timeout and cancels nothing, so a payee whose reply was lost has the money, too. */
+export const HASTY: FlowTable = {
+  ...SAGA,
+  stages: { ...SAGA.stages, giving: { ...UPI.stages.giving, onTimeout: 'returning' } },
+};
+
+/** Two-phase commit (Gray 1978): both banks prepare before either commits, and then wait for the decision. */
+export const TWO_PHASE = {
+  ...TRANSFER,
+  calls: {
+    debit: { act: 'hold-to-take' },
+    credit: { act: 'hold-to-give', party: 'payee' },
+    refund,
+    cancel,
+    'commit-debit': { act: 'settle', of: 'debit' },
+    'commit-credit': { act: 'settle', of: 'credit', party: 'payee' },
+  },
+  start: 'preparing',
+  stages: {
+    preparing: {
+      call: ['debit', 'credit'],
+      ...ONCE,
+      onOk: 'settling',
+      onDeclined: 'freeing',
+      onTimeout: 'freeing',
+    },
+    settling: { call: ['commit-debit', 'commit-credit'], ...UNTIL_ANSWERED, onOk: 'paid' },
+    // The abort is decided, whenever the banks hear of it.
+    freeing: { call: ['refund', 'cancel'], ...UNTIL_ANSWERED, reply: 'returned', onOk: 'returned' },
+    ...ENDS,
+  },
+} satisfies FlowTable;
+
+/** The stages of a payment at a switch between banks. */
+export type SwitchStage = keyof typeof SAGA.stages | keyof typeof TWO_PHASE.stages;
+export const isOver = (stage: SwitchStage): boolean => stage in ENDS;
+
+/** Rupees of one offline sale; with 2,000 in all, the RBI's limits for offline payments (August 2023). */
+export const FLOOR_LIMIT = 500;
+
+/** Store and forward: a card terminal approves small sales offline. What the issuer declines later is the shop's loss. */
+export const TERMINAL = {
+  request: 'pay',
+  calls: { debit, refund },
+  start: 'asking',
+  stages: {
+    asking: {
+      call: ['debit'],
+      timeout: 2_000_000,
+      backoff: seconds(0.5),
+      onOk: 'paid',
+      onDeclined: 'refused',
+      onTimeout: 'offline',
+    },
+    offline: {
+      call: ['debit'],
+      backoff: seconds(2),
+      reply: 'ok',
+      atRisk: true,
+      onOk: 'paid',
+      onDeclined: 'bounced',
+    },
+    reversing: {
+      call: ['refund'],
+      backoff: seconds(2),
+      reply: 'partition-limit',
+      onOk: 'reversed',
+    },
+    paid: ENDS.paid,
+    refused: ENDS.refused,
+    bounced: { reply: 'ok', atRisk: true },
+    reversed: { reply: 'partition-limit' },
+  },
+  limit: { each: FLOOR_LIMIT, total: 2000, onExceeded: 'reversing' },
+} satisfies FlowTable;
+
+/** An outbox for NEFT: an order is accepted at once, and sent to the clearing centre until that answers. */
+export const ORDERS: FlowTable = {
+  request: 'pay',
+  calls: { order: { act: 'order' } },
+  start: 'accepted',
+  stages: {
+    accepted: {
+      call: ['order'],
+      backoff: seconds(1, 2),
+      reply: 'ok',
+      atRisk: true,
+      onOk: 'paid',
+      onDeclined: 'refused',
+    },
+    paid: ENDS.paid,
+    refused: { reply: 'ok' },
+  },
+};
