@@ -282,7 +282,7 @@ test('each kind of data joins and counts only as it can', () => {
   const joins = (...expected: string[]) => ['out-of-range', 'join', expected.join(' | ')];
   const units = (...expected: string[]) => ['out-of-range', 'unit', expected.join(' | ')];
   expect(refusal({ kind: 'wallet', join: 'merge' })).toEqual(joins('last-writer'));
-  expect(refusal({ kind: 'board', join: 'siblings' })).toEqual(joins('last-writer'));
+  expect(refusal({ kind: 'board', join: 'siblings' })).toEqual(joins('last-writer', 'greatest'));
   expect(refusal({ kind: 'counter', join: 'siblings' })).toEqual(joins('last-writer', 'merge'));
   const merge = 'merge';
   expect(refusal({ kind: 'counter', join: merge, unit: 'minutes' })).toEqual(

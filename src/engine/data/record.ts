@@ -169,6 +169,10 @@ export interface Kind {
   readonly move?: (content: Content, moving: Moving) => Content;
   /** The same where both of two versions that know nothing of each other stay until somebody writes the next. */
   readonly siblings?: Siblings;
+  /** The same where the greater of two numbers wins. */
+  readonly greatest?: Siblings;
+  /** Where it merges: a write is sent as an `add` of its number, which merges with what is there. */
+  readonly mergesWrites?: true;
   /** How many confirmed changes a copy lacks that began with `first`, for all that can be told from outside. */
   readonly missing?: (content: Content, asked: readonly Asked[], first: Content) => number;
   /**
@@ -236,7 +240,7 @@ export function takenBy(change: Change): number {
 export const fieldsOf = (change: Change, name: string): Fields | null =>
   change.kind === 'act' && change.name === name ? change.fields : null;
 
-/** What a kind does otherwise where versions stay beside each other. */
+/** What a kind does otherwise under a `join` other than `merge`. */
 export type Siblings = Partial<Kind> & Required<Pick<Kind, 'join'>>;
 
 export type KindOf = (key: Key) => Kind;

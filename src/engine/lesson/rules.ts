@@ -50,7 +50,9 @@ export function conductIn({ may, hands, space = [] }: Exercise, set: Run, run: R
     own.every((act) => isFree(freedomFor(act))) &&
     [...was.keys(), ...is.keys()].every(
       (path) =>
-        was.get(path) === is.get(path) || isChoice(path) || (isFree('rule') && OF_RULE.test(path)),
+        isSame(was.get(path), is.get(path)) ||
+        isChoice(path) ||
+        (isFree('rule') && OF_RULE.test(path)),
     );
   const made = new Set(own.map(({ at }) => at)).size;
   const foul = made > (hands ?? Infinity) ? 'too-many' : null;

@@ -18,6 +18,10 @@ export const actsOf = (service: Pick<ServiceSettings, 'keys'>, key: Key): readon
 export const mergesAt = (service: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
   kindsOf(service)(key).join !== undefined;
 
+/** Whoever replaces what merges would leave others' changes out. */
+const refusesWrites = (service: ServiceSettings, key: Key): boolean =>
+  mergesAt(service, key) && !kindsOf(service)(key).mergesWrites;
+
 /** Whether its versions are checked as a register's: not where they merge, or keep each change by itself. */
 export const isRegisterAt = (service: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
   !mergesAt(service, key) && kindsOf(service)(key).told === undefined;
@@ -63,8 +67,7 @@ export function checkChange(
     const { fields } = change as { fields: Fields };
     return checkFields(form, fields, payeesOf(service), `${path}.fields`);
   }
-  // Whoever replaces what merges would leave others' changes out.
-  const replaces = only !== undefined || (change.kind === 'set' && mergesAt(service, key));
+  const replaces = only !== undefined || (change.kind === 'set' && refusesWrites(service, key));
   // What only services ask for, nobody else does.
   const isClosed = acts.length === 0 && !only && kindsOf(service)(key).told !== undefined;
   if (!isAct && acts.length === 0 && !replaces && !isClosed) return null;
@@ -127,9 +130,14 @@ function misfit({ is }: ActField, value: string | number): string | null {
 /** A crowd pays and adds: of what holds more than a number it only reads, and what merges it never replaces. */
 export function checkWorkload(
   service: ServiceSettings,
-  { keys, readShare, blind = false, payees, change = 'pay' }: Workload,
+  workload: Workload,
   path: string,
 ): Refused | null {
+  const { keys, readShare, blind = false, payees, change = 'pay', payMax, writesTime } = workload;
+  if (writesTime && !blind)
+    return refused('out-of-range', `${path}.blind`, { expected: 'true', received: 'false' });
+  if (writesTime && payMax !== 0)
+    return refused('out-of-range', `${path}.payMax`, { expected: '0', received: payMax });
   if (readShare === 1) return null;
   const takes = ({ name }: ActForm): boolean => payees !== undefined && name === 'pay-to';
   const bars = (forms: readonly ActForm[]): boolean => forms.length > 0 && !forms.some(takes);
@@ -139,7 +147,8 @@ export function checkWorkload(
   const expected = only.find((kinds) => !kinds.includes(change));
   if (expected) return refused('out-of-range', `${path}.change`, { expected, received: change });
   const isKept = payees !== undefined || only.length > 0;
-  return blind && (isKept || keys.some((key) => mergesAt(service, key)))
+  const refuses = workload.removeShare ? mergesAt : refusesWrites;
+  return blind && (isKept || keys.some((key) => refuses(service, key)))
     ? refused('out-of-range', `${path}.blind`, { expected: 'false', received: 'true' })
     : null;
 }

@@ -1,5 +1,6 @@
 /** Fields of a scenario by their paths, as settings name them. */
 import { refused } from '../format/problem.ts';
+import type { Setting } from './types.ts';
 
 /** What the lists of a scenario hold, as problems name it. */
 const THINGS: Partial<Record<string, string>> = {
@@ -8,6 +9,7 @@ const THINGS: Partial<Record<string, string>> = {
   hosts: 'host',
   services: 'service',
   clients: 'client',
+  timeline: 'timeline-entry',
 };
 
 /**
@@ -17,7 +19,7 @@ const THINGS: Partial<Record<string, string>> = {
 export function assign(
   root: object,
   path: string,
-  value: string | number | boolean,
+  value: Setting['value'],
 ): ReturnType<typeof refused> | null {
   const segments = path.split('.');
   let at = root as Record<string, unknown>;
@@ -31,7 +33,8 @@ export function assign(
       return refused('unknown-field', path);
     }
     if (depth === segments.length - 1) {
-      at[name] = value;
+      // A later setting may change an item of the list.
+      at[name] = Array.isArray(value) ? [...value] : value;
       return null;
     }
     if (!Object.hasOwn(at, name)) at[name] = {};

@@ -13,10 +13,10 @@ import type { Micros } from '../model.ts';
 export interface KeySettings {
   kind: KindName;
   /**
-   * Two versions that know nothing of each other: the later write wins (default), the kind merges them, or
-   * both stay until somebody writes the next.
+   * Two versions that know nothing of each other: the later write wins (default), the kind merges them,
+   * both stay until somebody writes the next, or the greater number wins.
    */
-  join?: 'last-writer' | 'merge' | 'siblings';
+  join?: 'last-writer' | 'merge' | 'siblings' | 'greatest';
   /** What its number counts; absent: a number and no more. */
   unit?: Unit;
   /**
@@ -66,7 +66,7 @@ const flowTable = v.strictObject({
 
 export const keySettings = v.strictObject({
   kind: v.picklist(Object.keys(KINDS) as KindName[]),
-  join: v.exactOptional(v.picklist(['last-writer', 'merge', 'siblings'])),
+  join: v.exactOptional(v.picklist(['last-writer', 'merge', 'siblings', 'greatest'])),
   unit: v.exactOptional(v.picklist(UNITS)),
   limit: v.exactOptional(v.union([integer(0, LIMITS.money), v.literal('share')])),
   every: v.exactOptional(timer),

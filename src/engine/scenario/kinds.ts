@@ -14,12 +14,18 @@ export const kindsAmong =
     const groups = Object.entries(keys)
       .toSorted(([a], [b]) => b.length - a.length)
       .map(([beginning, options]): readonly [string, Kind] => {
-        const { kind, join } = options;
+        const { kind, join = 'last-writer' } = options;
         const plain = kinds[kind] ?? wallet;
-        const { join: merge, move, siblings, ...known } = { ...plain, ...plain.under?.(options) };
+        const {
+          join: merge,
+          move,
+          siblings,
+          greatest,
+          ...known
+        } = { ...plain, ...plain.under?.(options) };
         const merging = merge && { join: merge, ...(move && { move }) };
-        const joining = join === 'merge' ? merging : siblings;
-        return [beginning, join === 'last-writer' || !join ? known : { ...known, ...joining }];
+        const joining = { 'last-writer': {}, merge: merging, siblings, greatest }[join];
+        return [beginning, { ...known, ...joining }];
       });
     return (key) => groups.find(([beginning]) => key.startsWith(beginning))?.[1] ?? wallet;
   };

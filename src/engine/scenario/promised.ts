@@ -9,6 +9,7 @@ import { builtIn } from './library/index.ts';
 import { wholeParts } from './parts.ts';
 import { protocolNamed } from './plain-parts.ts';
 import { modeAt, modeOf, resolveService, ruleOf } from './presets.ts';
+import { isSame } from './same.ts';
 import { writtenScenario } from './settings.ts';
 import { STRATEGY, strategyOf } from './strategies.ts';
 import type { Invariant, KeySettings, Mode, Run, Scenario, ServiceSettings } from './types.ts';
@@ -42,7 +43,9 @@ function isInForce(played: Played, written: Scenario, strategy: string): boolean
   });
   const meant = alone.ok ? alone.value : written;
   const paths = written.strategies![strategy]!.map(({ path }) => path);
-  const isKept = (path: string): boolean => valueAt(scenario, path) === valueAt(meant, path);
+  const set = writtenScenario(run);
+  const isKept = (path: string): boolean =>
+    set.ok && isSame(valueAt(set.value, path), valueAt(meant, path));
   const keepsMode = (id: string): boolean =>
     !paths.includes(`services.${id}.mode`) ||
     modesOfService(played, id).every((mode) => mode === meant.services[id]!.mode);

@@ -63,9 +63,10 @@ export function checkRunReferences(run: Run, scenario: Scenario): Refused | null
 }
 
 function checkUnique(scenario: Scenario): Refused | null {
-  for (const list of ['sites', 'fibres', 'hosts', 'clients', 'cuts'] as const) {
+  for (const list of ['sites', 'fibres', 'hosts', 'clients', 'cuts', 'timeline'] as const) {
     const seen = new Set<string>();
     for (const [index, { id }] of scenario[list].entries()) {
+      if (id === undefined) continue;
       if (seen.has(id)) return refused('duplicate', `${list}.${index}.id`, { id });
       seen.add(id);
     }

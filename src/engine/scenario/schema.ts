@@ -29,7 +29,7 @@ import { MODES } from '../protocol/modes.ts';
 import { keySettings } from './key-schema.ts';
 import { allReferenceProblems, checkReferences, checkRunReferences } from './references.ts';
 import { checkStrategies } from './strategies.ts';
-import type { Act, Intervention, Run, Scenario } from './types.ts';
+import type { Act, Intervention, Run, Scenario, TimelineEntry } from './types.ts';
 import { workload } from './workload-schema.ts';
 
 const rupees = integer(-LIMITS.money, LIMITS.money);
@@ -186,7 +186,7 @@ const act: v.GenericSchema<unknown, Act> = v.variant('kind', [
   v.strictObject({ kind: v.literal('change'), key, change }),
 ]);
 
-export const intervention: v.GenericSchema<unknown, Intervention> = v.variant('kind', [
+const interventions = v.variant('kind', [
   v.strictObject({
     kind: v.literal('cut'),
     at,
@@ -247,15 +247,29 @@ export const intervention: v.GenericSchema<unknown, Intervention> = v.variant('k
   v.strictObject({ kind: v.literal('answer'), at, client: id, tells: v.exactOptional(rupees) }),
 ]);
 
+export const intervention: v.GenericSchema<unknown, Intervention> = interventions;
+
+const decision = {
+  id: v.exactOptional(id),
+  by: v.exactOptional(id),
+  off: v.exactOptional(v.boolean()),
+};
+const timelineEntry = v.variant(
+  'kind',
+  interventions.options.map(({ entries }) => v.strictObject({ ...entries, ...decision })),
+) as v.GenericSchema as v.GenericSchema<unknown, TimelineEntry>;
+
 const invariant = v.strictObject({
   name: v.picklist(INVARIANTS),
   promisedIn: list(v.union([mode, id]), MODES.length + LIMITS.strategies),
   note: v.exactOptional(text),
 });
 
+const finite = v.pipe(v.number(), v.finite('number'));
+
 export const setting = v.strictObject({
   path: text,
-  value: v.union([text, v.pipe(v.number(), v.finite('number')), v.boolean()]),
+  value: v.union([text, finite, v.boolean(), list(v.union([text, finite]), LIMITS.keys)]),
 });
 
 /** The shape of a scenario; published as JSON Schema, and never applied but by the functions below. */
@@ -274,7 +288,7 @@ export const scenarioSchema = v.strictObject({
   clients: list(client, LIMITS.clients),
   crowd: v.exactOptional(crowd),
   cuts: v.exactOptional(list(namedCut, LIMITS.cuts), []),
-  timeline: v.exactOptional(list(intervention, LIMITS.timeline), []),
+  timeline: v.exactOptional(list(timelineEntry, LIMITS.timeline), []),
   invariants: v.exactOptional(list(invariant, INVARIANTS.length)),
   strategies: v.exactOptional(
     v.pipe(v.record(word, list(setting, LIMITS.settings, 1)), v.maxEntries(LIMITS.strategies)),
@@ -358,8 +372,7 @@ export function parseRunOf(scenario: Run['scenario'], rest: unknown): Parsed<Run
 
 function inOrder(run: Run): Parsed<Run> {
   // In the order in which they act: equal instants keep the order they were written in.
-  const interventions = run.interventions.toSorted((a, b) => a.at - b.at);
-  const value = { ...run, interventions };
+  const value = { ...run, interventions: run.interventions.toSorted((a, b) => a.at - b.at) };
   if (typeof value.scenario === 'string') return passed(value);
   return checkRunReferences(value, value.scenario) ?? passed(value);
 }

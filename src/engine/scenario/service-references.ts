@@ -69,12 +69,13 @@ function checkKind(
   if (!flow && kind === 'flow') return refused('missing', `${path}.flow`);
   const wrong = flow && checkFlow(flow, `${path}.flow`);
   if (wrong) return wrong;
-  const { join: merges, siblings }: Kind = KINDS[kind];
+  const { join: merges, siblings, greatest }: Kind = KINDS[kind];
   // Shares that overwrite each other forget what was sold, and sell it again.
   const joins = [
     ...(kind === 'shares' ? [] : ['last-writer']),
     ...(merges ? ['merge'] : []),
     ...(siblings ? ['siblings'] : []),
+    ...(greatest ? ['greatest'] : []),
   ];
   if (!joins.includes(join))
     return refused('out-of-range', `${path}.join`, { expected: joins.join(' | '), received: join });

@@ -22,17 +22,19 @@ import { STRATEGY, settingsOfStrategy } from './strategies.ts';
 import type { Run, Scenario, Setting } from './types.ts';
 
 /**
- * The scenario that this run executes, mode and settings applied, its crowd let in. A fresh copy: callers may keep
- * it. Problems: an unknown scenario name, path or reference, a value that does not fit.
+ * The scenario that this run executes, mode and settings applied, its crowd let in, without the timeline
+ * entries that are off. A fresh copy: callers may keep it.
+ * Problems: an unknown scenario name, path or reference, a value that does not fit.
  */
 export function resolveScenario(run: Run): Parsed<Scenario> {
   const scenario = writtenScenario(run);
   if (!scenario.ok) return scenario;
-  const peopled = expandPayees(expandCrowd(scenario.value));
+  const timeline = scenario.value.timeline.filter(({ off }) => !off);
+  const peopled = expandPayees(expandCrowd({ ...scenario.value, timeline }));
   return checkRunReferences(run, peopled) ?? passed(peopled);
 }
 
-/** The same before its crowd is let in: as it would be written to a file. */
+/** The same with those entries, and before its crowd is let in: as it would be written to a file. */
 export function writtenScenario(run: Run): Parsed<Scenario> {
   const said = saidScenario(run, isAsShipped(run));
   return said.ok && isAsShipped(run) ? parseChosen(asShipped(said.value)) : said;

@@ -160,11 +160,16 @@ export function stageOf(scenario: Scenario, seed: number, parts: Parts): Stage {
   );
   const serviceIndex = indexOf(services);
   const clientIndex = indexOf(scenario.clients);
+  const mergedWrites = resolved.map(({ initial, settings }) => {
+    const kindOf = parts.kindsOf(settings);
+    return new Set(Object.keys(initial).filter((key) => kindOf(key).mergesWrites));
+  });
   const clients = scenario.clients.map((client): ClientConfig => {
     const service = serviceIndex(client.service);
     const host = hostIndex(client.host);
     const slot = slots.findIndex((each) => each.service === service && each.host === host);
     return {
+      ...(mergedWrites[service]!.size > 0 && { mergedWrites: mergedWrites[service]! }),
       place: siteIndex(client.site),
       service: client.service,
       slot,

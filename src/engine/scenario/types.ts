@@ -167,6 +167,8 @@ export interface Workload {
   payMax: number;
   /** Changes set the balance to such an amount, whatever it was, in place of paying from it. */
   blind?: boolean;
+  /** Such a change writes the time at which it is sent, in whole milliseconds, in place of an amount. */
+  writesTime?: boolean;
   /** Share of such changes that remove the balance, 0..1: it reads as nothing until somebody sets it. */
   removeShare?: number;
   /** What a change does with the amount; default `pay`. */
@@ -242,7 +244,7 @@ export interface Scenario {
   crowd?: Crowd;
   cuts: NamedCut[];
   /** Scripted faults and acts; same union as the user's hands. */
-  timeline: Intervention[];
+  timeline: TimelineEntry[];
   /** What it promises, and under which modes or strategies. */
   invariants?: Invariant[];
   /** Sets of settings by name; a run's setting `strategy` chooses one. They come before its mode. */
@@ -259,7 +261,7 @@ export interface Looked {
 /** A path into the scenario, as `--set` takes it, and what is put there. */
 export interface Setting {
   path: string;
-  value: string | number | boolean;
+  value: string | number | boolean | (string | number)[];
 }
 
 /** A promise: measured in every run, owed under the modes and strategies of `promisedIn`. */
@@ -335,6 +337,9 @@ export type Intervention =
       /** Of a hold; absent = until it is released. */
       duration?: Micros;
     };
+
+/** By its `id` settings move it (`timeline.ID.at`) or leave it out (`timeline.ID.off`). `by`: who decided it. */
+export type TimelineEntry = Intervention & { id?: string; by?: string; off?: boolean };
 
 export type MessageDeed = 'drop' | 'double' | 'hold' | 'release';
 

@@ -15,6 +15,7 @@ export const workload = v.strictObject({
   payMin: integer(0, LIMITS.money),
   payMax: integer(0, LIMITS.money),
   blind: v.exactOptional(v.boolean()),
+  writesTime: v.exactOptional(v.boolean()),
   removeShare: v.exactOptional(number(0, 1)),
   change: v.exactOptional(v.picklist(['pay', 'add'])),
   payees: v.exactOptional(list(key, LIMITS.keys, 1)),

@@ -35,6 +35,8 @@ export interface ClientConfig {
   /** Without any answer for this long the request is sent again, within `retries`. */
   readonly retryAfter?: Micros;
   readonly workload?: OpenLoop;
+  /** Keys at which a write is sent as an `add`, so that it merges. */
+  readonly mergedWrites?: ReadonlySet<Key>;
   /** Reads back every acknowledged change of that client, so long after its answer. */
   readonly follows?: { readonly client: ClientId; readonly after: Micros };
 }
@@ -250,7 +252,13 @@ export class Clients implements ClientPort {
     if (!workload) throw new Error(`client ${client} has no workload`);
     const draw = (purpose: string, c: ClientId, i: number): number => out.draw(purpose, c, i);
     this.giveUp(now, client);
-    this.invoke(now, client, drawOperation(workload, client, state.arrivals, draw), false, out);
+    this.invoke(
+      now,
+      client,
+      drawOperation(workload, client, state.arrivals, now, draw),
+      false,
+      out,
+    );
     state.nextAt = nextArrival(workload, client, state.arrivals, now, draw);
     state.arrivals++;
     this.awaitArrival(client, workload, out);
@@ -266,12 +274,16 @@ export class Clients implements ClientPort {
   private invoke(
     now: Micros,
     client: ClientId,
-    op: Operation,
+    asked: Operation,
     byHand: boolean,
     out: ClientOut,
   ): void {
     const state = this.state(client);
     const config = this.config(client);
+    const op: Operation =
+      asked.f === 'write' && config.mergedWrites?.has(asked.key)
+        ? { f: 'update', key: asked.key, change: { kind: 'add', amount: asked.data! } }
+        : asked;
     const ordinal = state.ordinal++;
     const id = operationId(client, ordinal);
     const deadline = unboxed(now + config.deadline);

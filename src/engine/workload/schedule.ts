@@ -19,6 +19,8 @@ export interface OpenLoop {
   readonly payMax: number;
   /** Changes set the balance to such an amount, in place of paying from it. */
   readonly blind?: boolean;
+  /** Blind changes write the time in milliseconds. */
+  readonly writesTime?: boolean;
   /** Share of blind changes that remove the balance, 0..1. */
   readonly removeShare?: number;
   /** What a change does with the amount; absent = pay it. */
@@ -112,6 +114,7 @@ export function drawOperation(
   workload: OpenLoop,
   client: ClientId,
   i: number,
+  now: Micros,
   draw: Draw,
 ): Operation {
   const { keys } = workload;
@@ -122,7 +125,8 @@ export function drawOperation(
   const amount = between(workload.payMin, workload.payMax, draw('amount', client, i));
   if (workload.blind) {
     const removes = draw('remove', client, i) < (workload.removeShare ?? 0);
-    return { f: 'write', key, data: removes ? null : amount };
+    const data = workload.writesTime ? Math.floor(now / 1000) : amount;
+    return { f: 'write', key, data: removes ? null : data };
   }
   if (workload.payees) {
     const to = workload.payees[between(0, workload.payees.length - 1, draw('payee', client, i))]!;

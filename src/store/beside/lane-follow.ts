@@ -22,7 +22,7 @@ function settingsAfter(own: Settings, before: Settings, now: Settings): Settings
   const paths = new Set(
     [...before, ...now]
       .map(({ path }) => path)
-      .filter((path) => !isSystems(path) && valueOf(before, path) !== valueOf(now, path)),
+      .filter((path) => !isSystems(path) && !isSame(valueOf(before, path), valueOf(now, path))),
   );
   if (paths.size === 0) return own;
   return [

@@ -55,6 +55,13 @@ function withSettings(
   };
 }
 
+/** A name, or each in a list of them; null: nothing is left. */
+function renamed(value: Setting['value'], rename: Rename): Setting['value'] | null {
+  if (!Array.isArray(value)) return typeof value === 'string' ? rename(value) : value;
+  const left = value.flatMap((item) => (typeof item === 'string' ? rename(item) : item) ?? []);
+  return left.length === 0 && value.length > 0 ? null : left;
+}
+
 /** Things of a list under the names they have now. */
 export function strategiesNaming(draft: Scenario, list: List, rename: Rename): Scenario {
   return withSettings(draft, ({ path, value }) => {
@@ -64,8 +71,7 @@ export function strategiesNaming(draft: Scenario, list: List, rename: Rename): S
         ? steps[0] === list
         : list === 'hosts' && at === 4 && steps.slice(2, 4).join('.') === 'raft.start';
     const named = steps.map((step, at) => (isNamed(at) ? rename(step) : step));
-    const isName = typeof value === 'string' && NAMING[fieldOf(steps)] === list;
-    const now = isName ? rename(value) : value;
+    const now = NAMING[fieldOf(steps)] === list ? renamed(value, rename) : value;
     return now === null || named.includes(null) ? [] : [{ path: named.join('.'), value: now }];
   });
 }
@@ -113,8 +119,9 @@ export function strategiesOfKey(
         value,
       }));
     }
-    if (value !== from || serviceOfKeyAt(draft, path, all) !== service) return [setting];
-    return to === null ? [] : [{ path, value: to }];
+    if (serviceOfKeyAt(draft, path, all) !== service) return [setting];
+    const now = renamed(value, (name) => (name === from ? to : name));
+    return now === null ? [] : [{ path, value: now }];
   });
 }
 

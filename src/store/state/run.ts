@@ -1,5 +1,5 @@
 /** The run on screen, and what hands do to it. */
-import type { Change as Asked, Mode, Run, Scenario } from '../../engine/index.ts';
+import type { Change as Asked, Mode, Run, Scenario, Setting } from '../../engine/index.ts';
 import type { Hand } from '../../worker/run/messages.ts';
 import type { Metrics } from '../../worker/run/metrics.ts';
 import type { Slice } from '../../worker/run/slice-types.ts';
@@ -9,7 +9,7 @@ import type { Playground } from './destinations.ts';
 /** One field set anew; null gives it back to the scenario and the rule. */
 export interface Change {
   readonly path: string;
-  readonly value: string | number | boolean | null;
+  readonly value: Setting['value'] | null;
 }
 
 /** How many background clients send requests. */

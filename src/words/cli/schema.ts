@@ -80,7 +80,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   'services.*.keys': 'The kind of data of keys that are not wallets, by key name or prefix.',
   'services.*.keys.*.kind': 'The kind of data.',
   'services.*.keys.*.join':
-    'Conflict resolution for concurrent versions. last-writer (default): last write wins (LWW). merge: they merge, as a CRDT; shares require it. siblings: both stay until the next write.',
+    'Conflict resolution for concurrent versions. last-writer (default): last write wins (LWW). merge: they merge, as a CRDT; shares require it. siblings: both stay until the next write. greatest: of a board, the greater number wins.',
   'services.*.keys.*.limit':
     'Rupees that are approved without coordination. Of a CRDT ledger: by each replica, until all have confirmed them; share: its part of the balance; absent: any. Of a terminal: in one sale; default 500.',
   'services.*.keys.*.every': 'Of clearing: from one batch to the next; default half an hour.',
@@ -214,6 +214,8 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   payMax: 'Greatest payment, in rupees.',
   blind:
     'Blind writes: whether writes set the balance to such an amount, in place of paying from it.',
+  writesTime:
+    'Whether blind writes write the time, in milliseconds from the start; payMin and payMax are then 0.',
   removeShare: 'Share of such writes that remove the balance, 0 to 1.',
   payees:
     'Whom writes pay through a service between banks: addresses, or a prefix that several share.',
@@ -248,6 +250,9 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   where: 'For each cable, where along it from end a the cut is drawn, per mille.',
   groups: 'The sides it makes.',
   timeline: 'Interventions: faults and requests, each at its time.',
+  'timeline[].id': 'Unique in the timeline; settings name the entry by it, as in timeline.ID.at.',
+  by: 'Who or what decided it, such as operator or rain. It has no effect on the run.',
+  off: 'Whether the entry is left out of the run.',
   client: 'Id of a client.',
   act: 'A read (check) or a write (change) of a key.',
   change:
@@ -283,7 +288,8 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   strategies:
     'Sets of settings by name. `--strategy`, or a run’s setting `strategy`, chooses one; it comes before the mode.',
   'strategies.*[].path': 'A field of the scenario, as `--set` takes it.',
-  'strategies.*[].value': 'What is put there.',
+  'strategies.*[].value':
+    'What is put there: a text, a number, true or false, or a list of texts and numbers.',
   note: 'For whoever reads the file.',
   micros: 'Always this long.',
   min: 'At least this long.',

@@ -85,7 +85,7 @@ export const en = {
   missing: (p: { field: string }) => `${p.field} is missing.`,
   duplicate: (p: { field: string; id: string }) => `${p.field}: “${p.id}” is used twice.`,
   /** Where the name of the kind is not enough. */
-  whats: { 'service-host': 'host of its service' },
+  whats: { 'service-host': 'host of its service', 'timeline-entry': 'timeline entry' },
   'unknown-reference': (p: { field: string; id: string; what: string }) =>
     `${p.field}: there is no ${p.what} called “${p.id}”.`,
   choices: (p: { values: string }) => `Choose from: ${p.values}.`,

@@ -78,7 +78,7 @@ export const hiLatn: ProblemMessages = {
   'unknown-field': (p) => `${p.field} field ko hum nahi jaante.`,
   missing: (p) => `${p.field} nahi mila.`,
   duplicate: (p) => `${p.field}: “${p.id}” do baar aaya hai.`,
-  whats: { 'service-host': 'is service ka host' },
+  whats: { 'service-host': 'is service ka host', 'timeline-entry': 'timeline ki entry' },
   'unknown-reference': (p) => `${p.field}: ${p.what} “${p.id}” yahan nahi hai.`,
   choices: (p) => `Inmein se chuniye: ${p.values}.`,
   noChoices: 'Is scenario mein ek bhi nahi hai.',

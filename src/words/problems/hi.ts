@@ -74,7 +74,7 @@ export const hi: ProblemMessages = {
   'unknown-field': (p) => `${p.field} फ़ील्ड को हम नहीं जानते।`,
   missing: (p) => `${p.field} नहीं मिला।`,
   duplicate: (p) => `${p.field}: “${p.id}” दो बार आया है।`,
-  whats: { 'service-host': 'इस सर्विस का host' },
+  whats: { 'service-host': 'इस सर्विस का host', 'timeline-entry': 'timeline की एंट्री' },
   'unknown-reference': (p) => `${p.field}: ${p.what} “${p.id}” यहाँ नहीं है।`,
   choices: (p) => `इनमें से चुनिए: ${p.values}।`,
   noChoices: 'इस सिनेरियो में एक भी नहीं है।',

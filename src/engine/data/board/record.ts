@@ -1,8 +1,21 @@
 /** What was announced last. Whoever announces need not know what stood there. */
+import type { Content } from '../../model.ts';
 import type { Kind } from '../record.ts';
+
+const max = (a: Content, b: Content): Content => ({ data: Math.max(a.data!, b.data!) });
 
 export const board: Kind = {
   name: 'board',
   initial: (data) => ({ data }),
   change: (_, change) => (change.kind === 'act' ? null : { data: change.amount }),
+  // A max-register: for what only moves forward, such as a time or an order's state.
+  greatest: {
+    mergesWrites: true,
+    change: (seen, change) => (change.kind === 'act' ? null : max(seen, { data: change.amount })),
+    join: max,
+    missing: ({ data }, asked) =>
+      asked.filter(
+        ({ change, outcome }) => outcome === 'ok' && change.kind !== 'act' && change.amount > data!,
+      ).length,
+  },
 };

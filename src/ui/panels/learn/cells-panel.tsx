@@ -24,7 +24,7 @@ export function CellsPanel() {
   if (!lesson || !hasSpace) return <LearnPanel />;
   if (!tongue) return null;
   const { task: says } = tongue.says;
-  const said = (key: string | number | boolean): string =>
+  const said = (key: Cell['settings'][number]['value']): string =>
     textOf(tongue, lesson, String(key)) ?? String(key);
   const nameOf = ({ settings }: Cell): string =>
     settings.map(({ value }, index) => `${said(space[index]!.say)}\u00a0${said(value)}`).join(' ');

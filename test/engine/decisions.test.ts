@@ -1,0 +1,224 @@
+/** Decisions and lists as settings, a max-register, and a workload that writes the time. */
+import { describe, expect, test } from 'vitest';
+import { simulate } from '../../src/cli/simulate.ts';
+import { simulateRun } from '../../src/cli/report.ts';
+import { ENGINE_REVISION, resolveScenario, respelledRun } from '../../src/engine/index.ts';
+import type { Run, Scenario, Setting } from '../../src/engine/index.ts';
+import type { TimelineEntry } from '../../src/engine/scenario/types.ts';
+import { decodeLink, encodeLink } from '../../src/share/link.ts';
+import { strategiesNaming } from '../../src/store/draft/strategies.ts';
+import { A_OFF, CITIES, balancesOf, stageOf } from './paytm/stories.ts';
+import { ms } from './runs.ts';
+
+const KEYS = 'services.main.keys.state';
+const board: Scenario = {
+  ...stageOf({
+    main: {
+      mode: 'ap',
+      switchable: true,
+      hosts: CITIES,
+      initial: { state: 0 },
+      keys: { state: { kind: 'board' } },
+    },
+  }),
+  duration: ms(12_000),
+};
+
+const runOf = (scenario: Scenario, settings: Record<string, Setting['value']> = {}): Run => ({
+  scenario,
+  seed: 1,
+  settings: Object.entries(settings).map(([path, value]) => ({ path, value })),
+  interventions: [],
+  engineRevision: ENGINE_REVISION,
+});
+const played = (...run: Parameters<typeof runOf>) => simulateRun(runOf(...run), null);
+const hashOf = (...run: Parameters<typeof runOf>) => played(...run).report.traceHash;
+
+function problemOf(...run: Parameters<typeof runOf>) {
+  const resolved = resolveScenario(runOf(...run));
+  return resolved.ok ? null : resolved.problem;
+}
+
+function linkOf(run: Run): string {
+  const link = encodeLink({ run, playhead: 0 });
+  if (!link.ok) throw new Error(JSON.stringify(link.problem));
+  return link.value;
+}
+
+const writes = (at: number, city: string, amount: number): TimelineEntry => ({
+  kind: 'invoke',
+  at: ms(at),
+  client: `main-${city}`,
+  act: { kind: 'change', key: 'state', change: { kind: 'set', amount } },
+});
+
+describe('a timeline entry with an id', () => {
+  const toCp = { kind: 'switch', at: ms(2000), service: 'main', mode: 'cp' } as const;
+  const having = (...entries: TimelineEntry[]): Scenario => ({
+    ...board,
+    timeline: [...entries, writes(4000, 'a', 1)],
+  });
+  const story: Scenario = {
+    ...having({ ...toCp, id: 'to-cp', by: 'operator' }),
+    strategies: { 'hands-off': [{ path: 'timeline.to-cp.off', value: true }] },
+    invariants: [{ name: 'converged', promisedIn: ['hands-off'] }],
+  };
+
+  test('runs as it does without one, and not at all when it is off', () => {
+    expect(hashOf(story)).toBe(hashOf(having(toCp)));
+    expect(hashOf(story, { strategy: 'hands-off' })).toBe(hashOf(having()));
+    expect(hashOf(story)).not.toBe(hashOf(having()));
+  });
+
+  test('is moved past later entries by --set, and taken back by a link', async () => {
+    const hash = async (run: Run, ...options: string[]) => {
+      const printed = await simulate([`#${linkOf(run)}`, '--json', ...options]);
+      return JSON.parse(typeof printed === 'string' ? printed : printed.text).traceHash;
+    };
+    const moved = hashOf(having({ ...toCp, at: ms(6000) }));
+    expect(moved).not.toBe(hashOf(story));
+    expect(await hash(runOf(story), '--set', 'timeline.to-cp.at=6s')).toBe(moved);
+    expect(await hash(runOf(story, { 'timeline.to-cp.off': true }))).toBe(hashOf(having()));
+  });
+
+  test('keeps the promise of a strategy that takes it back, until a setting puts it in again', () => {
+    const isPromised = (more = {}) =>
+      played(story, { strategy: 'hands-off', ...more }).report.invariants[0]!.promised;
+    expect([isPromised(), isPromised({ 'timeline.to-cp.off': false })]).toEqual([true, false]);
+  });
+
+  test.each<[Record<string, Setting['value']>, string, string]>([
+    [{ 'timeline.to-ap.off': true }, 'unknown-reference', 'timeline.to-ap.off'],
+    [{ 'timeline.1.id': 'to-cp' }, 'duplicate', 'timeline.1.id'],
+    [{ 'timeline.to-cp.off': 'yes' }, 'wrong-type', 'timeline.0.off'],
+    [
+      { 'timeline.to-cp.off': true, 'timeline.to-cp.service': 'no' },
+      'unknown-reference',
+      'timeline.0.service',
+    ],
+  ])('is refused with %j', (settings, kind, path) => {
+    expect(problemOf(story, settings)).toMatchObject({ kind, path });
+  });
+});
+
+describe('a list as a value', () => {
+  const MEMBERS = 'services.main.raft.members';
+  const voting = (value: string[]): Scenario => ({
+    ...board,
+    timeline: [
+      { kind: 'cut', at: ms(1000), fibres: A_OFF },
+      writes(3000, 'a', 1),
+      writes(3000, 'b', 2),
+    ],
+    strategies: {
+      few: [
+        { path: 'services.main.mode', value: 'cp' },
+        { path: MEMBERS, value },
+      ],
+    },
+    invariants: [{ name: 'linearizable', promisedIn: ['few'] }],
+  });
+
+  test('of a strategy decides which side of a partition is served, and keeps its promise', () => {
+    const served = (member: string) => {
+      const { simulation, report } = played(voting([member]), { strategy: 'few' });
+      expect(report.invariants[0]!.promised).toBe(true);
+      return simulation.history.map(({ outcome }) => outcome === 'ok');
+    };
+    expect([served('a'), served('b')]).toEqual([
+      [true, false],
+      [false, true],
+    ]);
+  });
+
+  test('is not changed by a setting of one of its items', () => {
+    const scenario = voting(['a']);
+    expect(problemOf(scenario, { strategy: 'few', [`${MEMBERS}.0`]: 'b' })).toBeNull();
+    expect(scenario).toEqual(voting(['a']));
+  });
+
+  test('has its items checked, respelled and renamed', () => {
+    expect(problemOf(voting(['a', 'z']), { strategy: 'few' })).toMatchObject({
+      path: `${MEMBERS}.1`,
+    });
+    expect(respelledRun(runOf(voting(['A', ' b'])))).toEqual(runOf(voting(['a', 'b'])));
+    const renamed = strategiesNaming(voting(['a', 'b']), 'hosts', (id) =>
+      id === 'a' ? null : 'x',
+    );
+    expect(renamed).toEqual(voting(['x']));
+  });
+
+  test('is kept by a link', () => {
+    const run = runOf(board, { [MEMBERS]: ['a', 'b'] });
+    expect(decodeLink(linkOf(run))).toMatchObject({ value: { run } });
+  });
+});
+
+describe('join: greatest', () => {
+  const GREATEST = { [`${KEYS}.join`]: 'greatest' };
+  const apart: Scenario = {
+    ...board,
+    timeline: [
+      { kind: 'cut', at: ms(1000), fibres: A_OFF },
+      writes(2000, 'b', 3),
+      writes(3000, 'a', 2),
+      { kind: 'heal', at: ms(4000), fibres: A_OFF },
+    ],
+    invariants: [{ name: 'nothing-lost', promisedIn: [] }],
+  };
+
+  test('keeps the greater of two concurrent writes, where last write wins keeps the later', () => {
+    expect(balancesOf(played(apart).simulation, 'main')).toEqual([2, 2, 2]);
+    const { simulation, report } = played(apart, GREATEST);
+    expect(balancesOf(simulation, 'main')).toEqual([3, 3, 3]);
+    expect(report.invariants[0]!.breaches).toBe(0);
+  });
+
+  test.each(['cp', 'ap', 'tunable'])('lets no write lower the value under %s', (mode) => {
+    const scenario = { ...board, timeline: [writes(2000, 'b', 3), writes(3000, 'a', 2)] };
+    const { simulation } = played(scenario, { ...GREATEST, 'services.main.mode': mode });
+    expect(simulation.history.map(({ outcome }) => outcome)).toEqual(['ok', 'ok']);
+    expect(balancesOf(simulation, 'main')).toEqual([3, 3, 3]);
+  });
+
+  test('is for boards only', () => {
+    expect(problemOf(board, { ...GREATEST, [`${KEYS}.kind`]: 'wallet' })).toMatchObject({
+      path: `${KEYS}.join`,
+    });
+  });
+});
+
+describe('a workload that writes the time', () => {
+  const WORKLOAD = 'clients.0.workload';
+  const times = { gapMin: ms(300), gapMax: ms(700), start: 0, end: ms(5000) };
+  const writing = {
+    keys: ['state'],
+    readShare: 0,
+    payMin: 0,
+    payMax: 0,
+    blind: true,
+    writesTime: true,
+  };
+  const rider: Scenario = {
+    ...board,
+    clients: [{ ...board.clients[0]!, workload: { kind: 'open-loop', ...times, ...writing } }],
+  };
+
+  test.each(['last-writer', 'greatest'])(
+    'leaves the millisecond of its last write under %s',
+    (join) => {
+      const { simulation } = played(rider, { [`${KEYS}.join`]: join });
+      const last = Math.floor(simulation.history.at(-1)!.invokedAt / 1000);
+      expect(last).toBeGreaterThan(4000);
+      expect(balancesOf(simulation, 'main')).toEqual([last, last, last]);
+    },
+  );
+
+  test.each<[string, Record<string, Setting['value']>]>([
+    ['blind', { [`${WORKLOAD}.blind`]: false }],
+    ['payMax', { [`${WORKLOAD}.payMax`]: 5 }],
+    ['blind', { [`${WORKLOAD}.removeShare`]: 0.5, [`${KEYS}.join`]: 'greatest' }],
+  ])('is refused at %s with %j', (field, settings) => {
+    expect(problemOf(rider, settings)).toMatchObject({ path: `${WORKLOAD}.${field}` });
+  });
+});
