@@ -1,4 +1,6 @@
 /** Whether a run owes an invariant: a guarantee ends with the mode, strategy or setting that gives it. */
+import { undoesCredit } from '../data/flow/table.ts';
+import { KINDS } from '../data/index.ts';
 import type { InvariantName } from '../measure/invariants.ts';
 import type { Micros } from '../model.ts';
 import { valueAt } from './assign.ts';
@@ -7,6 +9,7 @@ import { builtIn } from './library/index.ts';
 import { wholeParts } from './parts.ts';
 import { protocolNamed } from './plain-parts.ts';
 import { modeAt, modeOf, resolveService, ruleOf } from './presets.ts';
+import { isSame } from './same.ts';
 import { writtenScenario } from './settings.ts';
 import { STRATEGY, strategyOf } from './strategies.ts';
 import type { Invariant, KeySettings, Mode, Run, Scenario, ServiceSettings } from './types.ts';
@@ -40,7 +43,9 @@ function isInForce(played: Played, written: Scenario, strategy: string): boolean
   });
   const meant = alone.ok ? alone.value : written;
   const paths = written.strategies![strategy]!.map(({ path }) => path);
-  const isKept = (path: string): boolean => valueAt(scenario, path) === valueAt(meant, path);
+  const set = writtenScenario(run);
+  const isKept = (path: string): boolean =>
+    set.ok && isSame(valueAt(set.value, path), valueAt(meant, path));
   const keepsMode = (id: string): boolean =>
     !paths.includes(`services.${id}.mode`) ||
     modesOfService(played, id).every((mode) => mode === meant.services[id]!.mode);
@@ -50,7 +55,8 @@ function isInForce(played: Played, written: Scenario, strategy: string): boolean
 const merges = ({ join = 'last-writer' }: KeySettings): boolean => join !== 'last-writer';
 const isBounded = (keys: KeySettings): boolean =>
   merges(keys) && (keys.kind === 'shares' || keys.limit === 'share');
-const isIsolated = ({ kind }: KeySettings): boolean => kind !== 'saga';
+const isIsolated = ({ kind, flow = KINDS[kind].flow }: KeySettings): boolean =>
+  !flow || !undoesCredit(flow);
 
 /** Whether some group of keys had a property as the scenario was written, and has it no longer. */
 const loses = (

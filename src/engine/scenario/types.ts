@@ -2,16 +2,15 @@
  * A run as data: Run = Scenario + mode + settings + seed + interventions + engineRevision. Everything here is
  * plain JSON. The valibot schema in schema.ts validates it and must stay equal to these types.
  */
-import type { Unit } from '../data/board/units.ts';
-import type { KindName } from '../data/index.ts';
 import type { Latency } from '../format/latency.ts';
 import type { Level } from '../format/level.ts';
 import type { InvariantName } from '../measure/invariants.ts';
 import type { Change, Key, MessageClass, Micros, Replacement } from '../model.ts';
 import type { ProtocolSettings } from '../protocol/index.ts';
 import type { Mode } from '../protocol/modes.ts';
+import type { KeySettings } from './key-schema.ts';
 
-export type { Latency, Level, Mode };
+export type { KeySettings, Latency, Level, Mode };
 
 /** Bumped whenever a golden trace changes or an older run would come out otherwise; revisions.ts says how. */
 export const ENGINE_REVISION = 5;
@@ -114,24 +113,6 @@ export interface Checks {
   most: number;
 }
 
-export interface KeySettings {
-  kind: KindName;
-  /**
-   * Two versions that know nothing of each other: the later write wins (default), the kind merges them, or
-   * both stay until somebody writes the next.
-   */
-  join?: 'last-writer' | 'merge' | 'siblings';
-  /** What its number counts; absent: a number and no more. */
-  unit?: Unit;
-  /**
-   * Rupees that are approved without asking anybody. Of a `ledger` that merges: by each copy, until all have
-   * confirmed them; `share`: its part of the balance; absent: any. Of a `terminal`: in one sale; default 500.
-   */
-  limit?: number | 'share';
-  /** Of `clearing`: from one batch to the next; default half an hour. */
-  every?: Micros;
-}
-
 /** A client: a phone (named, acts by hand) or one of a crowd (has a workload). */
 export interface ClientSettings {
   id: string;
@@ -186,6 +167,8 @@ export interface Workload {
   payMax: number;
   /** Changes set the balance to such an amount, whatever it was, in place of paying from it. */
   blind?: boolean;
+  /** Such a change writes the time at which it is sent, in whole milliseconds, in place of an amount. */
+  writesTime?: boolean;
   /** Share of such changes that remove the balance, 0..1: it reads as nothing until somebody sets it. */
   removeShare?: number;
   /** What a change does with the amount; default `pay`. */
@@ -261,7 +244,7 @@ export interface Scenario {
   crowd?: Crowd;
   cuts: NamedCut[];
   /** Scripted faults and acts; same union as the user's hands. */
-  timeline: Intervention[];
+  timeline: TimelineEntry[];
   /** What it promises, and under which modes or strategies. */
   invariants?: Invariant[];
   /** Sets of settings by name; a run's setting `strategy` chooses one. They come before its mode. */
@@ -278,7 +261,7 @@ export interface Looked {
 /** A path into the scenario, as `--set` takes it, and what is put there. */
 export interface Setting {
   path: string;
-  value: string | number | boolean;
+  value: string | number | boolean | (string | number)[];
 }
 
 /** A promise: measured in every run, owed under the modes and strategies of `promisedIn`. */
@@ -354,6 +337,9 @@ export type Intervention =
       /** Of a hold; absent = until it is released. */
       duration?: Micros;
     };
+
+/** By its `id` settings move it (`timeline.ID.at`) or leave it out (`timeline.ID.off`). `by`: who decided it. */
+export type TimelineEntry = Intervention & { id?: string; by?: string; off?: boolean };
 
 export type MessageDeed = 'drop' | 'double' | 'hold' | 'release';
 
