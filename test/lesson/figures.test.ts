@@ -166,3 +166,13 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
     expect(terms.split(',').filter((term) => !seen.includes(term))).toEqual([]);
   },
 );
+
+test.each(['reach', 'quorums'] as const)('%s under CP counts no crashed replica', (kind) => {
+  const refuse = lessonOf('refuse');
+  const crashes = ['worli', 'andheri', 'vashi'].map((host) => ({ after: 0, kind: 'crash', host }));
+  const [payment] = refuse.steps[0]!.acts!;
+  const step = { acts: [...crashes, payment], plays: 2_000_000, figure: { kind } } as LessonStep;
+  expect(grid({ ...refuse, steps: [step] }, 0)).toEqual([
+    expect.stringMatching(/^asha reached 3: 2 /),
+  ]);
+});

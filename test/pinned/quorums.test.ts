@@ -91,7 +91,7 @@ describe('what the page says of it', () => {
   test('two people: who saw the new balance, and who later the older one', () => {
     expect(said('half-done-write')).toMatchObject({
       headline: 'Vashi’s till saw ₹500, later BKC’s till saw the older ₹600.',
-      cause: 'No cut is to blame: the message about Meera’s ₹100 had not yet reached the copy in BKC, which answered BKC’s till without it.',
+      cause: 'Replication lag, not a partition: the message about Meera’s ₹100 had not yet reached the replica in BKC, which answered BKC’s till without it.',
       fine: 'It would have been fine, had BKC’s till been told ₹500.',
     });
   });
@@ -100,7 +100,7 @@ describe('what the page says of it', () => {
     expect(said('unknown-write-surfaces')).toMatchObject({
       headline: 'Vashi’s till saw ₹500, later Nariman Point’s till saw the older ₹600.',
       cause:
-        'The message about Meera’s ₹100 died in the cut harbour cable, so the copy in Nariman Point answered Nariman Point’s till without it.',
+        'The message about Meera’s ₹100 was lost in the cut harbour cable, so the replica in Nariman Point answered Nariman Point’s till without it.',
       fine: 'It would have been fine, had Nariman Point’s till been told ₹500.',
     });
   });

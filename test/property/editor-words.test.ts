@@ -9,6 +9,7 @@ import { loadProblems } from '../../src/words/load-problems.ts';
 import { LANGUAGES, loadWords } from '../../src/words/load.ts';
 import { fibreName } from '../../src/words/names.ts';
 import { RICH } from '../links/rich.ts';
+import { isOnlyTerms } from './field-terms.ts';
 
 const all = await Promise.all(
   LANGUAGES.map(
@@ -82,7 +83,8 @@ describe.each(all)('%s', (language, says, words, problems) => {
       expect(said, path).not.toMatch(/undefined|NaN|\[object|\$\{|[०-९]|\bRs\b|विभाजन|बँटवारा/);
       expect(said.length, path).toBeGreaterThan(1);
       if (language !== 'hi') expect(said, path).not.toMatch(/[ऀ-ॿ]/);
-      else if (!/\.(moment|names|between)$/.test(path)) expect(said, path).toMatch(/[ऀ-ॿ]/);
+      else if (!/\.(moment|names|between)$/.test(path) && !isOnlyTerms(said))
+        expect(said, path).toMatch(/[ऀ-ॿ]/);
     }
   });
 

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { loadTime } from '../../src/words/load-time.ts';
 import { LANGUAGES } from '../../src/words/load.ts';
+import { isOnlyTerms } from './field-terms.ts';
 
 const all = await Promise.all(LANGUAGES.map(async ({ id }) => [id, await loadTime(id)] as const));
 
@@ -55,7 +56,7 @@ describe.each(all)('%s', (language, says) => {
       expect(text, path).not.toMatch(/undefined|NaN|\[object|\$\{|[०-९]|\bRs\b|विभाजन|बँटवारा/);
       expect(text.length, path).toBeGreaterThan(1);
       if (language !== 'hi') expect(text, path).not.toMatch(/[ऀ-ॿ]/);
-      else if (!WORDLESS.test(path)) expect(text, path).toMatch(/[ऀ-ॿ]/);
+      else if (!WORDLESS.test(path) && !isOnlyTerms(text)) expect(text, path).toMatch(/[ऀ-ॿ]/);
     }
   });
 

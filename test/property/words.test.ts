@@ -13,6 +13,7 @@ import { LANGUAGES, loadWords } from '../../src/words/load.ts';
 import type { WordsLanguage } from '../../src/words/load.ts';
 import { groupName, personName, placeName } from '../../src/words/names.ts';
 import { problemText } from '../../src/words/problems.ts';
+import { isOnlyTerms } from './field-terms.ts';
 
 const MICROS = 4_200_000;
 
@@ -269,9 +270,11 @@ describe('catalogues', () => {
     // Names, terms of the trade and bare values stay as they are everywhere.
     const panelTerms =
       /^(mistakes\.(title|on)|tunablePanel\.(title|write|read|waits|legend\.\w+|\w+Term))$/;
-    for (const [path] of latin.filter(([each]) => !panelTerms.test(each))) {
+    for (const [path] of latin.filter(
+      ([each, , said]) => !panelTerms.test(each) && !isOnlyTerms(said),
+    )) {
       expect(path).toMatch(
-        /^(bar\.(un|re)do|app\.name|places\.bkc|rules\.\w+\.(term|system|choice)|keys\.names|tunablePanel\.of|opening\.letters\.\d\.(term|letter)|meters\.(ratio|\w+Term)|outcome\.sees|map\.(answer|brief|leader|groupCount|statements\.none)|operations\.at|about\.(seed|act\.fault))/,
+        /^(bar\.(un|re)do|app\.name|places\.bkc|rules\.\w+\.(term|system|choice)|keys\.names|tunablePanel\.of|opening\.letters\.\d\.(term|letter)|meters\.(ratio|\w+Term)|outcome\.sees|map\.(answer|brief|leader|groupCount|statements\.none)|operations\.at|keys\.list\.(un|re)do|about\.(seed|rule|replicas|act\.fault))/,
       );
     }
   });

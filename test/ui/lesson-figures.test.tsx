@@ -25,7 +25,7 @@ describe('a figure', () => {
       'Asha writes ₹200',
       'Ravi writes ₹300',
     ]);
-    expect(screen.queryByText(/nobody has read the stale value/)).toBeNull();
+    expect(screen.queryByText(/no read has returned the stale value/)).toBeNull();
   });
 
   it('marks what is the same in both worlds', async () => {
@@ -37,6 +37,6 @@ describe('a figure', () => {
 
   it('comes with the reason why a stale balance is no violation', async () => {
     expect(await reveal('refuse', 3)).toHaveTextContent(/Ravi reaches 1, needs 3.*Failed/);
-    expect(screen.getByText(/nobody has read the stale value/)).toBeInTheDocument();
+    expect(screen.getByText(/no read has returned the stale value/)).toBeInTheDocument();
   });
 });

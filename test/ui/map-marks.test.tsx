@@ -196,7 +196,7 @@ test.each([
   [{}, undefined],
 ])('signs say when they show less than is judged: %j', async (run, note) => {
   await show(appAt('cp', run, 0));
-  expect(screen.queryByText(/^Signs/)?.textContent).toBe(note);
+  expect(screen.queryByText(/^The map shows/)?.textContent).toBe(note);
 });
 
 test('messages carry their protocol’s names in slow motion, and not at full speed', () => {

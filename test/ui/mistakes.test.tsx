@@ -68,11 +68,11 @@ it('switches one on: the frame says it, the link carries it, undo and one tap en
   house.settle();
   act(() => house.theatre.app.actions.undo());
   house.until(({ scenario }) => scenario.services['main']?.raft?.bug === 'no-dedupe');
-  expect(screen.getByText(/Undone: the correction/)).toBeVisible();
+  expect(screen.getByText(/Undone: the bug’s removal/)).toBeVisible();
   house.settle();
   act(() => house.theatre.app.actions.undo());
   house.until(({ scenario }) => scenario.services['main']?.raft?.bug === undefined);
-  expect(screen.getByText(/Undone: the mistake/)).toBeVisible();
+  expect(screen.getByText(/Undone: the injected bug/)).toBeVisible();
   expect(frame()).toBeNull();
 });
 

@@ -63,7 +63,7 @@ describe('the opening', () => {
     expect(said.get('rule')).toBe('Same partition, same taps. What if it always answered?');
     expect(said.get('replay')).toBe('Same network. Only the mode changed.');
     expect(said.get('verdict')).toBe(
-      'Each side said yes on its own: a violation of consistency. (This mode is AP: always answer.)',
+      'Each side said yes alone: split brain, a consistency violation. (This mode is AP: always answer.)',
     );
     expect(said.get('settled')).toBe(
       'Last write wins: the replicas settle on ₹200. Asha’s ₹400 was confirmed, then overwritten.',

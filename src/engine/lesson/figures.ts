@@ -85,12 +85,13 @@ function reach(seen: Observed): Drawing {
   const mode = seen.simulation.mode(seen.service);
   const levels = [read, write].map((level) => (typeof level === 'number' ? level : majority));
   const needed = { ap: 1, cp: majority, tunable: Math.max(...levels) }[mode];
+  const running = copiesOf(seen).map(({ host }) => host);
   const latest = new Map(paymentsIn(seen).map((one) => [one.client, one]));
   const rows = [...latest.values()].map((one) => ({
     client: clientOf(seen, one),
     did: 'reached' as const,
     value: one.reply?.gathered?.need ?? needed,
-    hosts: sideOf(seen, hostOf(seen, one)),
+    hosts: running.filter((host) => linkOf(seen, hostOf(seen, one), host) === 'whole'),
     at: one.invokedAt,
     outcome: one.outcome,
   }));
@@ -99,6 +100,8 @@ function reach(seen: Observed): Drawing {
 
 /** The read and write quorums of confirmed requests, in the order in which they were complete. */
 function quorums(seen: Observed): Drawing {
+  // Raft has no read and write quorums to draw, only its majority.
+  if (seen.simulation.mode(seen.service) === 'cp') return reach(seen);
   const hosts = hostsOf(seen);
   // Only the replicas' notes say who acknowledged a write, and a lesson's run keeps none.
   const noted = createSimulation(

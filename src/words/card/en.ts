@@ -234,7 +234,7 @@ export const en = {
         'CRDT',
         'A conflict-free replicated data type: replicas with the same updates have the same state, in whatever order they got them.',
       ],
-      ['Split brain', 'Two sides of a partition both act as leader and accept writes.'],
+      ['Split brain', 'Both sides of a partition accept writes, each unaware of the other.'],
     ],
     databases: {
       title: 'Real databases, as Abadi classed them in 2012',

@@ -82,15 +82,15 @@ export const hiLatn: CardMessages = {
       ],
       both: [
         'Kya C aur A dono mil sakte hain?',
-        'Jab tak kuch fail na ho, haan. Par guarantee nahi milti: partition ko mana nahi kar sakte, isliye “CA” koi option nahi hai. Crash se bhi availability toot-ti hai: agar paanch mein se teen replicas band hon, toh baaki do bina quorum ke mana karenge, kyunki unko crash aur partition ek jaise dikhte hain. Akela node band ya pahunch se bahar ho, toh kisi ko jawab nahi milta.',
+        'Jab tak kuch fail na ho, haan. Par guarantee nahi milti: partition roka nahi ja sakta, isliye “CA” koi option nahi hai. Crash se bhi availability toot-ti hai: agar paanch mein se teen replicas band hon, toh baaki do bina quorum ke mana karenge, kyunki unko crash aur partition ek jaise dikhte hain. Akela node band ya pahunch se bahar ho, toh kisi ko jawab nahi milta.',
       ],
       acid: [
         'Kya yeh ACID wala C hai?',
-        'Nahi. CAP ka C linearizability hai: ek object ke operations asli time ke hisaab se ek order mein baithte hain, jaise ek hi copy ho. ACID ka C kehta hai ki transaction application ke invariants nahi todta. ACID ka I zyada kareeb hai: serializability poore transactions ko order deti hai, par asli time ki shart ke bina. Shart lage toh woh strict serializability hai. Stale read saare invariants nibhakar bhi linearizability tod sakta hai.',
+        'Nahi. CAP ka C linearizability hai: ek object ke operations asli time ke hisaab se ek order mein baithte hain, jaise ek hi copy ho. ACID ka C kehta hai ki transaction application ke invariants nahi todta. ACID ka I zyada kareeb hai: serializability poore transactions ko order deti hai, par asli time ki shart ke bina. Yeh shart jod dein, toh strict serializability hai. Stale read saare invariants nibhakar bhi linearizability tod sakta hai.',
       ],
       cassandra: [
         'Kya Cassandra AP hai?',
-        'Default AP hai, par consistency level har request ka alag hota hai. ONE par replica wali har side jawab deti hai, bhale stale ho. QUORUM par minority ko errors milte hain, phir bhi yeh linearizable nahi: last write wins ghadi par bharosa karta hai. Do read-then-write payments bhi saath ho sakte hain. Lightweight transaction (LWT) Paxos chalakar isko rokta hai; LOCAL_SERIAL par sirf ek data centre ke andar.',
+        'Default AP hai, par har request ka apna consistency level hai. ONE par replica wali har side jawab deti hai, bhale stale ho. QUORUM par minority ko errors milte hain, phir bhi yeh linearizable nahi: last write wins ghadi par bharosa karta hai. Do read-then-write payments wahi balance padhkar dono safal ho sakte hain. Lightweight transaction (LWT) Paxos chalakar isko rokta hai; LOCAL_SERIAL par sirf ek data centre ke andar.',
       ],
       overlap: [
         'Kya R + W > N se strong consistency milti hai?',
@@ -255,7 +255,7 @@ export const hiLatn: CardMessages = {
         'CRDT',
         'Conflict-free replicated data type: wahi updates kisi bhi order mein milein, replicas ki state ek hi banti hai.',
       ],
-      ['Split brain', 'Partition ki dono sides leader bankar writes leti hain.'],
+      ['Split brain', 'Partition ki dono sides ek-doosre se anjaan writes leti hain.'],
     ],
     databases: {
       title: 'Asli databases, Abadi (2012) ke hisaab se',

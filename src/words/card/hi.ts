@@ -70,15 +70,15 @@ export const hi: CardMessages = {
       ],
       both: [
         'क्या C और A दोनों मिल सकते हैं?',
-        'जब तक कुछ फ़ेल न हो, हाँ। पर गारंटी नहीं मिलती: partition को मना नहीं कर सकते, इसलिए “CA” कोई विकल्प नहीं है। क्रैश से भी availability टूटती है: अगर पाँच में से तीन replica बंद हों, तो बाक़ी दो बिना quorum के मना करेंगे, क्योंकि उन्हें क्रैश और partition एक जैसे दिखते हैं। अकेला नोड बंद या पहुँच से बाहर हो, तो किसी को जवाब नहीं मिलता।',
+        'जब तक कुछ फ़ेल न हो, हाँ। पर गारंटी नहीं मिलती: partition रोका नहीं जा सकता, इसलिए “CA” कोई विकल्प नहीं है। crash से भी availability टूटती है: अगर पाँच में से तीन replica बंद हों, तो बाक़ी दो बिना quorum के मना करेंगे, क्योंकि उन्हें crash और partition एक जैसे दिखते हैं। अकेला नोड बंद या पहुँच से बाहर हो, तो किसी को जवाब नहीं मिलता।',
       ],
       acid: [
         'क्या यह ACID वाला C है?',
-        'नहीं। CAP का C linearizability है: एक ऑब्जेक्ट के ऑपरेशन असली समय के हिसाब से एक क्रम में बैठते हैं, जैसे एक ही कॉपी हो। ACID का C कहता है कि ट्रांज़ैक्शन ऐप्लिकेशन के invariant नहीं तोड़ता। ACID का I ज़्यादा क़रीब है: serializability पूरे ट्रांज़ैक्शनों को क्रम देती है, पर असली समय की शर्त के बिना। शर्त लगे तो वह strict serializability है। Stale read सारे invariant निभाकर भी linearizability तोड़ सकता है।',
+        'नहीं। CAP का C linearizability है: एक ऑब्जेक्ट के ऑपरेशन असली समय के हिसाब से एक क्रम में बैठते हैं, जैसे एक ही कॉपी हो। ACID का C कहता है कि ट्रांज़ैक्शन ऐप्लिकेशन के invariant नहीं तोड़ता। ACID का I ज़्यादा क़रीब है: serializability पूरे ट्रांज़ैक्शनों को क्रम देती है, पर असली समय की शर्त के बिना। यह शर्त जोड़ दें, तो strict serializability है। Stale read सारे invariant निभाकर भी linearizability तोड़ सकता है।',
       ],
       cassandra: [
         'क्या Cassandra AP है?',
-        'डिफ़ॉल्ट AP है, पर consistency level हर रिक्वेस्ट का अलग होता है। ONE पर replica वाला हर हिस्सा जवाब देता है, भले stale हो। QUORUM पर छोटे हिस्से को एरर मिलते हैं, फिर भी यह linearizable नहीं: last write wins घड़ी पर भरोसा करता है। दो read-then-write पेमेंट भी साथ हो सकते हैं। Lightweight transaction (LWT) Paxos चलाकर इसे रोकता है; LOCAL_SERIAL पर सिर्फ़ एक डेटा सेंटर के अंदर।',
+        'डिफ़ॉल्ट AP है, पर हर रिक्वेस्ट का अपना consistency level है। ONE पर replica वाला हर हिस्सा जवाब देता है, भले stale हो। QUORUM पर छोटे हिस्से को एरर मिलते हैं, फिर भी यह linearizable नहीं: last write wins घड़ी पर भरोसा करता है। दो read-then-write पेमेंट वही बैलेंस पढ़कर दोनों सफल हो सकते हैं। Lightweight transaction (LWT) Paxos चलाकर इसे रोकता है; LOCAL_SERIAL पर सिर्फ़ एक डेटा सेंटर के अंदर।',
       ],
       overlap: [
         'क्या R + W > N से strong consistency मिलती है?',
@@ -89,15 +89,15 @@ export const hi: CardMessages = {
         'ठीक चलते नेटवर्क का trade-off। अगर Partition हो: Availability या Consistency; Else: Latency या Consistency। Linearizable write quorum तक round trip का इंतज़ार करता है; सिर्फ़ पास वाले replica से पूछना तेज़ है, पर stale read मिल सकता है। Partition कभी-कभी होता है, जबकि यह latency हर write पर लगती है। Abadi के हिसाब से Dynamo और Cassandra डिफ़ॉल्ट में PA/EL हैं, और HBase और VoltDB PC/EC।',
       ],
       timeout: [
-        'पेमेंट टाइम-आउट हो गया। अब क्या?',
+        'पेमेंट timeout हो गया। अब क्या?',
         'नतीजा unknown है, फ़ेल नहीं: शायद रिक्वेस्ट खोई, शायद सिर्फ़ जवाब, या commit बाद में हो। स्टेटस पूछना चाहिए, या उसी idempotency key से retry करना चाहिए, exponential backoff और jitter के साथ। सर्वर key और डेबिट एक ही ट्रांज़ैक्शन में लिखता है, इसलिए retry को पहला नतीजा मिलता है और पैसे दोबारा नहीं कटते। जब तक इससे या reconciliation से पता न चले, ग्राहक को पेंडिंग दिखता है।',
       ],
       failures: [
         'पाँच replica कितनी ख़राबियाँ झेल सकते हैं?',
-        'Raft या Paxos में दो क्रैश: 2f + 1 replica f क्रैश झेलते हैं। Commit और election को majority चाहिए, यानी तीन। कोई भी दो majority overlap करती हैं, इसलिए committed write नहीं खोता। अगर majority पूरे क्लस्टर की जगह सिर्फ़ पहुँच वाले replica में गिनी जाए, तो दोनों हिस्से leader चुन सकते हैं: यह split brain है। चार replica एक ही क्रैश झेलते हैं। Byzantine fault के लिए 3f + 1 चाहिए।',
+        'Raft या Paxos में दो crash: 2f + 1 replica f crash झेलते हैं। Commit और election को majority चाहिए, यानी तीन। कोई भी दो majority overlap करती हैं, इसलिए committed write नहीं खोता। अगर majority पूरे क्लस्टर की जगह सिर्फ़ पहुँच वाले replica में गिनी जाए, तो दोनों हिस्से leader चुन सकते हैं: यह split brain है। चार replica एक ही crash झेलते हैं। Byzantine fault के लिए 3f + 1 चाहिए।',
       ],
       spanner: [
-        'क्या Spanner, या बेहतरीन नेटवर्क, CAP को हरा देता है?',
+        'क्या Spanner, या परफ़ेक्ट नेटवर्क, CAP को हरा देता है?',
         'नहीं; परफ़ेक्ट नेटवर्क होता ही नहीं। Partition में Spanner consistency चुनता है: write को Paxos की majority चाहिए, इसलिए छोटा हिस्सा commit नहीं कर सकता। Google के निजी नेटवर्क में partition कम होते हैं, पर नामुमकिन नहीं। अच्छा uptime CAP की availability नहीं है; वह हर चालू replica से जवाब माँगती है। TrueTime घड़ी की अनिश्चितता सीमित करके ट्रांज़ैक्शनों को असली समय का क्रम देता है; partition के पार मैसेज नहीं पहुँचाता।',
       ],
       proof: [
@@ -147,7 +147,7 @@ export const hi: CardMessages = {
         'पेंडिंग',
         'फ़ोन पर फिर पेंडिंग है। रवि को क्या दिखेगा?',
         '₹600, पहले की तरह',
-        'टाइम-आउट का मतलब unknown है, फ़ेल नहीं।',
+        'timeout का मतलब unknown है, फ़ेल नहीं।',
       ],
       sunny: [
         'PACELC',
@@ -208,7 +208,7 @@ export const hi: CardMessages = {
         'CRDT',
         'Conflict-free replicated data type: वही अपडेट किसी भी क्रम में मिलें, हर replica की स्थिति एक ही बनती है।',
       ],
-      ['Split brain', 'Partition के दोनों हिस्से leader बनकर write लेते हैं।'],
+      ['Split brain', 'Partition के दोनों हिस्से एक-दूसरे से अनजान write लेते हैं।'],
     ],
     databases: {
       title: 'असली डेटाबेस, Abadi (2012) के हिसाब से',

@@ -91,7 +91,7 @@ const entries: Readonly<Record<Term, Entry>> = {
   ],
   quorum: [
     'enough replicas to go ahead',
-    'The replicas that must respond before an operation succeeds, often a majority. With R + W > N, read and write quorums overlap. That does not protect a balance: two payments can both read ₹600, both pass the check and both write, even without a partition. A quorum is not a lock; that takes a conditional write, consensus, or one owner per account.',
+    'The replicas that must respond before an operation succeeds, often a majority. With R + W > N, read and write quorums overlap. That does not protect a balance: two payments can both read ₹600, both pass the check and both write, even without a partition. A quorum is not a lock; that takes a conditional write (only if the value is unchanged), consensus (one agreed order, as in Raft), or one owner per account.',
     'R + W > N, no cable is cut, and two payments start at the same instant.',
   ],
   lww: [
@@ -135,8 +135,8 @@ const entries: Readonly<Record<Term, Entry>> = {
     'Each payment becomes an entry, at the same position on every replica.',
   ],
   splitBrain: [
-    'both sides think they are in charge',
-    'Two parts of a cluster each act as the leader and accept writes, so their data diverges. Requiring a majority of all replicas prevents it, because two majorities always overlap.',
+    'both sides accept writes',
+    'Both sides of a network partition accept writes, each unaware of the other, so their data diverges. Where there are leaders, each side has its own. Requiring a majority of all replicas prevents it, because two majorities always overlap.',
     'An injected bug counts only reachable replicas: two leaders, and both accept a payment.',
   ],
   twoPhase: [

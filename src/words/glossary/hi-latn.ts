@@ -140,8 +140,8 @@ export const hiLatn: GlossaryMessages = {
       'Har payment ek entry banta hai, har replica par usi position par.',
     ],
     splitBrain: [
-      'dono sides khud ko leader maanti hain',
-      'Cluster ke do hisse khud ko leader maan kar writes lete hain, isliye unka data alag ho jaata hai. Agar sab replicas ki majority zaroori ho, toh aisa nahi hota, kyunki do majorities hamesha overlap karti hain.',
+      'dono sides writes leti hain',
+      'Network partition ki dono sides ek-doosre se anjaan writes leti hain, isliye unka data alag ho jaata hai. Jahan leader hota hai, wahan har side ka apna leader ban jaata hai. Agar sab replicas ki majority zaroori ho, toh aisa nahi hota, kyunki do majorities hamesha overlap karti hain.',
       'Injected bug sirf pahunch wale replicas ginta hai: do leaders bante hain, aur dono payment lete hain.',
     ],
     twoPhase: [
@@ -151,7 +151,7 @@ export const hiLatn: GlossaryMessages = {
     ],
     saga: [
       'aise steps jo ulte ja sakte hain',
-      'Lamba transaction jo chhote local transactions mein banta hota hai, aur woh ek-ek karke commit hote hain. Agar ek fail ho, toh refund jaise compensating transactions pehle walon ko ulat dete hain. 2PC ki tarah steps ke beech locks nahi rehte, isliye doosron ko adhoora kaam dikh sakta hai.',
+      'Lamba transaction jo chhote local transactions mein baanta jaata hai, aur woh ek-ek karke commit hote hain. Agar ek fail ho, toh refund jaise compensating transactions pehle walon ko ulat dete hain. 2PC ke ulat, steps ke beech locks nahi rehte, isliye doosron ko adhoora kaam dikh sakta hai.',
       'Divya ka bank chup hai, isliye switch usse debit ulatne ko kehta hai, paise kate hon ya nahi.',
     ],
     idempotency: [

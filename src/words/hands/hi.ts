@@ -318,7 +318,7 @@ export const hi: HandMessages = {
     double: (p) => `${p.what}: दो बार भेजना`,
     holdOne: (p) => `${p.what}: रोकना`,
     releaseOne: (p) => `${p.what}: जाने देना`,
-    members: 'membership change',
+    members: 'membership का बदलाव',
     switch: 'mode का बदलाव',
     answer: (p) => `${p.who} को आपका जवाब`,
   },

@@ -60,7 +60,7 @@ export const en = {
     lookedNewer:
       'Clock skew: one clock ran ahead, so the earlier write got the newer timestamp, and won.',
     afterwards:
-      'There is no CA, because nobody can opt out of partitions. A cut-off replica either refuses (CP) or answers and may be wrong (AP).',
+      'There is no CA, consistent and available: nobody can opt out of partitions. A cut-off replica refuses (CP), or answers and may be wrong (AP).',
   },
   likes: {
     title: 'CRDT: data that merges',
@@ -77,7 +77,7 @@ export const en = {
     sameInstant: 'A few: those of the same instant',
     none: 'None',
     added:
-      'Last write wins would do that. This counter is a CRDT, data that merges: it keeps each city’s count and adds them.',
+      'Last write wins would lose them. This counter is a CRDT, data that merges: it keeps each city’s count and adds them.',
     noOrder:
       'Adding does not care who was first. This counter is a CRDT, data that merges: it keeps each city’s count and adds them.',
     keptApart:
@@ -226,7 +226,7 @@ export const en = {
     onlyOne: 'Your turn: the same two taps. Change the mode so that only one goes through.',
     oneOrder: 'In which mode does one leader put all payments in order?',
     afterwards:
-      'R + W > N cannot protect a balance: two payments can both read before either writes. That takes consensus, or a conditional write.',
+      'R + W > N cannot protect a balance: two payments can both read before either writes. Consensus, one agreed order as in CP, can.',
   },
   down: {
     title: 'Failure detection: crashed or cut off?',
@@ -346,7 +346,7 @@ export const figures = {
   violations: (p: { n: number }) => plural(p.n, 'violation', 'violations'),
   /** Letters between stars are highlighted. */
   pacelc: 'If *P*artition: *A*vailability or *C*onsistency. *E*lse: *L*atency or *C*onsistency.',
-  unread: 'No violation: nobody has read the stale value yet.',
+  unread: 'No violation: no read has returned the stale value.',
 };
 
 export type FigureMessages = typeof figures;

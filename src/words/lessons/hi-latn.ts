@@ -32,7 +32,8 @@ export const hiLatn: LessonMessages = {
     aim: 'Split brain, last write wins, aur CA kyun nahi hota',
     otherRule:
       'AP mode mein har chalu replica apni jaankari se jawab deta hai. Yahi CAP ka A hai, availability. South ko alag kijiye.',
-    bothPay: 'Wallet mein ₹500 hain. South mein Asha ko ₹400 dene hain, North mein Ravi ko ₹300.',
+    bothPay:
+      'Wallet mein ₹500 hain. South mein Asha ka ₹400 ka payment hai, North mein Ravi ka ₹300 ka.',
     bothPaid:
       'Dono ko Paid dikha: ₹500 mein se ₹700 kharch. Yeh split brain hai: partition ki dono sides ek doosre se bekhabar writes leti hain.',
     splitBrain: 'Split brain: dono taraf alag write',
@@ -80,13 +81,13 @@ export const hiLatn: LessonMessages = {
     sameInstant: 'Thode se: jo ek saath aaye',
     none: 'Ek bhi nahi',
     added:
-      'Last write wins mein aisa hota. Yeh counter CRDT hai, merge hone wala data: har sheher ki ginti alag rakhkar jodta hai.',
+      'Last write wins mein woh kho jaate. Yeh counter CRDT hai, merge hone wala data: har sheher ki ginti alag rakhkar jodta hai.',
     noOrder:
       'Jodne mein order se farak nahi padta. Yeh counter CRDT hai, merge hone wala data: har sheher ki ginti alag rakhkar jodta hai.',
     keptApart:
       'Yeh counter CRDT hai, merge hone wala data: har sheher ki ginti alag rakhkar jodta hai. Sab replicas ek hi total par pahunchte hain.',
     seats:
-      'Teen sheher 90 seats bech rahe hain. Partition mein har ek saari apni maanta hai. Teenon bechein, par koi seat do baar na bike.',
+      'Teen sheher 90 seats bech rahe hain. Partition mein har sheher saari seats apni maanta hai. Teenon bechein, par koi seat do baar na bike.',
     how: 'Seats',
     counter: 'Sabka ek stock',
     shares: 'Pehle se baanti hui',
@@ -132,11 +133,11 @@ export const hiLatn: LessonMessages = {
   pending: {
     title: 'Pending: retry ko idempotency chahiye',
     aim: 'Timeout na haan hai, na inkaar',
-    tap: 'South mein Asha ko ₹200 dene hain. Tap ke 15 ms baad cables kat jaati hain.',
+    tap: 'South mein Asha ka ₹200 ka payment hai. Tap ke 15 ms baad cables kat jaati hain.',
     notTaken:
       'Jawab nahi aaya, yaani timeout: Asha ke phone par Pending hai. North mein Ravi ko ₹600 dikhe: paise nahi kate.',
     later:
-      'Asha ko phir ₹200 dene hain, par cables 15 nahi, 40 ms baad katengi. Phone par phir Pending aayega.',
+      'Asha ka phir ₹200 ka payment hai, par cables 15 nahi, 40 ms baad katengi. Phone par phir Pending aayega.',
     twoRuns: 'Pending ek, nateeje do',
     early: 'Asha ka ₹200 ka payment; 15 ms baad partition',
     late: 'Asha ka ₹200 ka payment; 40 ms baad partition',
@@ -186,13 +187,13 @@ export const hiLatn: LessonMessages = {
     toTheLeader:
       'Asha ka phone leader ke paas le jaiye, phir payment kijiye. Ek round trip bach jayega.',
     afterwards:
-      'PACELC: agar Partition ho, toh Availability ya Consistency chuniye. Warna (Else) Latency ya Consistency chuniye. Doosra bill roz aata hai.',
+      'PACELC: agar Partition ho, toh Availability ya Consistency chuniye. Warna (Else) Latency ya Consistency chuniye. Doosri keemat roz lagti hai.',
   },
   quorum: {
     title: 'Quorum: R aur W aap chuniye',
     aim: 'Tunable mode se trade-off khisakta hai, khatam nahi hota',
     wAndR:
-      'Jitne replicas ka jawab zaroori ho, woh quorum hai. Payment N = 5 mein se R padhta hai, W par likhta hai. South alag kijiye.',
+      'Jitne replicas ka jawab zaroori ho, woh quorum hai. Payment N = 5 mein se R replicas padhta, W par likhta hai. South alag kijiye.',
     threeAndThree: 'W = 3 aur R = 3 hain. Asha ka payment South mein hoga, Ravi ka North mein.',
     southRefused:
       'South ke do replicas se quorum nahi bana, isliye Asha ko mana kar diya. North mein teen hain: Ravi ka payment ho gaya.',
@@ -224,8 +225,9 @@ export const hiLatn: LessonMessages = {
     seesNewest:
       'R + W > N hai, isliye read aur write quorum mein ek replica hamesha common hai. Ravi ko naya balance mila: {ravi.sees}.',
     inTurn: 'Baari-baari se: read ko naya write mila',
-    atOnce: '₹400 aur ₹300 ek saath: pehle dono read',
-    sameInstant: 'Wallet mein ₹600 hain. Ek hi pal mein Asha ko ₹400 dene hain, aur Ravi ko ₹300.',
+    atOnce: '₹400 aur ₹300 ek saath: dono padhte hain, phir likhte hain',
+    sameInstant:
+      'Wallet mein ₹600 hain. Ek hi pal mein Asha ka ₹400 ka payment hai, aur Ravi ka ₹300 ka.',
     whatTold: 'Dono ko kya jawab milega?',
     oneDeclined: 'Ek decline hoga: quorums mein overlap hai',
     bothPaid: 'Dono ka payment hoga',
@@ -237,7 +239,7 @@ export const hiLatn: LessonMessages = {
     onlyOne: 'Aapki baari: taps wahi do hain. Mode badaliye, taaki sirf ek payment ho.',
     oneOrder: 'Kis mode mein ek leader saare payments ko line mein lagata hai?',
     afterwards:
-      'R + W > N balance nahi bachata: do payments likhne se pehle wahi balance padh sakte hain. Consensus ya conditional write chahiye.',
+      'R + W > N balance nahi bachata: do payments likhne se pehle wahi balance padh sakte hain. Isko consensus ya conditional write rokta hai.',
   },
   down: {
     title: 'Failure detection: band ya kata?',
@@ -268,7 +270,7 @@ export const hiLatn: LessonMessages = {
     atAPrice:
       'Dono ka payment hua. Par agar teenon replicas band nahi, sirf kate hote, toh wahi paisa wahan bhi kharch ho sakta tha: split brain.',
     afterwards:
-      'Doosra replica band hai, kata hai ya slow, yeh pata nahi chalta. Bas timeout tay ho sakta hai, aur uske baad kya karna hai.',
+      'Doosra replica band hai, kata hai ya slow, yeh pata nahi chalta. Bas yeh tay ho sakta hai ki kitna rukein, aur phir kya ho.',
   },
   beat: {
     title: 'CAP theorem: harakar dikhaiye',
@@ -310,8 +312,7 @@ export const hiLatn: LessonMessages = {
     threeGoOn: 'Paanch mein se teen ki majority hai, isliye unka kaam chalta rehta hai.',
     twoCannot:
       'Do replicas ki majority nahi banti. Unko pata nahi chal sakta ki baaki teen ne kya tay kiya.',
-    shePays:
-      'South mein Asha ko ₹400 dene hain, aur paise poore hain. Phir Ravi ko ₹300 dene hain.',
+    shePays: 'South mein Asha ka ₹400 ka payment hai, aur paise poore hain. Phir Ravi ka ₹300 ka.',
     reach: 'CP: payment ko majority chahiye',
     isPaid: 'Kya Asha ka payment hoga?',
     yes: 'Haan',
@@ -350,7 +351,7 @@ export const figures: FigureMessages = {
   replicas: 'Replicas',
   overlap: 'Quorum overlap',
   payment: (p) => `${p.name} ne ${p.at} par ${p.amount} diye`,
-  reached: (p) => `${p.name} ko ${p.have} mile, ${p.need} chahiye`,
+  reached: (p) => `${p.name} ki pahunch ${p.have} tak, chahiye ${p.need}`,
   read: (p) => `${p.name}: read ${p.value}`,
   wrote: (p) => `${p.name}: write ${p.value}`,
   violations: (p) => plural(p.n, 'violation', 'violations'),

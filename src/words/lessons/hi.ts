@@ -29,7 +29,7 @@ export const hi: LessonMessages = {
     aim: 'Split brain, last write wins, और CA क्यों नहीं होता',
     otherRule:
       'AP mode में हर चालू replica अपनी जानकारी से जवाब देता है। यही CAP का A है, availability। साउथ को अलग कीजिए।',
-    bothPay: 'वॉलेट में ₹500 हैं। साउथ में आशा को ₹400 देने हैं, नॉर्थ में रवि को ₹300।',
+    bothPay: 'वॉलेट में ₹500 हैं। साउथ में आशा का ₹400 का पेमेंट है, नॉर्थ में रवि का ₹300 का।',
     bothPaid:
       'दोनों का पेमेंट हुआ: ₹500 में से ₹700 ख़र्च। यह split brain है: partition के दोनों हिस्से एक-दूसरे से बेख़बर write लेते हैं।',
     splitBrain: 'Split brain: दोनों तरफ़ अलग write',
@@ -73,13 +73,13 @@ export const hi: LessonMessages = {
     sameInstant: 'थोड़े से: जो एक साथ आए',
     none: 'एक भी नहीं',
     added:
-      'Last write wins में ऐसा होता। यह counter एक CRDT है, मर्ज होने वाला डेटा: हर शहर की गिनती अलग रखकर जोड़ता है।',
+      'Last write wins में वे खो जाते। यह counter एक CRDT है, मर्ज होने वाला डेटा: हर शहर की गिनती अलग रखकर जोड़ता है।',
     noOrder:
       'जोड़ने में क्रम से फ़र्क़ नहीं पड़ता। यह counter एक CRDT है, मर्ज होने वाला डेटा: हर शहर की गिनती अलग रखकर जोड़ता है।',
     keptApart:
       'यह counter एक CRDT है, मर्ज होने वाला डेटा: हर शहर की गिनती अलग रखकर जोड़ता है। सब replica एक ही जोड़ पर पहुँचते हैं।',
     seats:
-      'तीन शहर 90 सीटें बेच रहे हैं। Partition में हर एक सारी अपनी मानता है। तीनों बेचें, पर कोई सीट दो बार न बिके।',
+      'तीन शहर 90 सीटें बेच रहे हैं। Partition में हर शहर सारी सीटें अपनी मानता है। तीनों बेचें, पर कोई सीट दो बार न बिके।',
     how: 'सीटें',
     counter: 'सबका एक स्टॉक',
     shares: 'पहले से बँटी हुई',
@@ -122,9 +122,9 @@ export const hi: LessonMessages = {
   pending: {
     title: 'पेंडिंग: retry को idempotency चाहिए',
     aim: 'Timeout न हाँ है, न इनकार',
-    tap: 'साउथ में आशा को ₹200 देने हैं। टैप के 15 ms बाद केबल कट जाती हैं।',
+    tap: 'साउथ में आशा का ₹200 का पेमेंट है। टैप के 15 ms बाद केबल कट जाती हैं।',
     notTaken: 'जवाब नहीं आया, यानी timeout: आशा के फ़ोन पर पेंडिंग है। नॉर्थ में रवि को ₹600 दिखे: पैसे नहीं कटे।',
-    later: 'आशा को फिर ₹200 देने हैं, पर केबल 15 नहीं, 40 ms बाद कटेंगी। फ़ोन पर फिर पेंडिंग आएगा।',
+    later: 'आशा का फिर ₹200 का पेमेंट है, पर केबल 15 नहीं, 40 ms बाद कटेंगी। फ़ोन पर फिर पेंडिंग आएगा।',
     twoRuns: 'पेंडिंग एक, नतीजे दो',
     early: 'आशा का ₹200 का पेमेंट; 15 ms बाद partition',
     late: 'आशा का ₹200 का पेमेंट; 40 ms बाद partition',
@@ -168,13 +168,13 @@ export const hi: LessonMessages = {
     quicker: 'आपकी बारी: CP में ही आशा के पेमेंट की latency 50 ms के अंदर लाइए।',
     toTheLeader: 'आशा का फ़ोन leader के पास ले जाइए, फिर पेमेंट कीजिए। एक round trip बच जाएगा।',
     afterwards:
-      'PACELC: अगर Partition हो, तो Availability या Consistency चुनिए। वरना (Else) Latency या Consistency चुनिए। दूसरा बिल रोज़ आता है।',
+      'PACELC: अगर Partition हो, तो Availability या Consistency चुनिए। वरना (Else) Latency या Consistency चुनिए। दूसरी क़ीमत रोज़ लगती है।',
   },
   quorum: {
     title: 'Quorum: R और W आप चुनिए',
     aim: 'Tunable mode से trade-off खिसकता है, ख़त्म नहीं होता',
     wAndR:
-      'जितने replica का जवाब ज़रूरी हो, वह quorum है। पेमेंट N = 5 में से R पढ़ता है, W पर लिखता है। साउथ अलग कीजिए।',
+      'जितने replica का जवाब ज़रूरी हो, वह quorum है। पेमेंट N = 5 में से R replica पढ़ता, W पर लिखता है। साउथ अलग कीजिए।',
     threeAndThree: 'W = 3 और R = 3 हैं। आशा का पेमेंट साउथ में होगा, रवि का नॉर्थ में।',
     southRefused:
       'साउथ के दो replica से quorum नहीं बना, इसलिए आशा को मना कर दिया। नॉर्थ में तीन हैं: रवि का पेमेंट हो गया।',
@@ -204,8 +204,8 @@ export const hi: LessonMessages = {
     seesNewest:
       'R + W > N है, इसलिए read और write quorum में एक replica हमेशा साझा है। रवि को नया बैलेंस मिला: {ravi.sees}।',
     inTurn: 'बारी-बारी से: read को नया write मिला',
-    atOnce: '₹400 और ₹300 एक साथ: पहले दोनों read',
-    sameInstant: 'वॉलेट में ₹600 हैं। एक ही पल में आशा को ₹400 देने हैं, और रवि को ₹300।',
+    atOnce: '₹400 और ₹300 एक साथ: दोनों पढ़ते हैं, फिर लिखते हैं',
+    sameInstant: 'वॉलेट में ₹600 हैं। एक ही पल में आशा का ₹400 का पेमेंट है, और रवि का ₹300 का।',
     whatTold: 'दोनों को क्या जवाब मिलेगा?',
     oneDeclined: 'एक डिक्लाइन होगा: quorum में overlap है',
     bothPaid: 'दोनों का पेमेंट होगा',
@@ -216,7 +216,7 @@ export const hi: LessonMessages = {
     onlyOne: 'आपकी बारी: टैप वही दो हैं। Mode बदलिए, ताकि सिर्फ़ एक पेमेंट हो।',
     oneOrder: 'किस mode में एक leader सारे पेमेंट को क़तार में लगाता है?',
     afterwards:
-      'R + W > N बैलेंस नहीं बचाता: दो पेमेंट लिखने से पहले वही बैलेंस पढ़ सकते हैं। इसके लिए consensus या conditional write चाहिए।',
+      'R + W > N बैलेंस नहीं बचाता: दो पेमेंट लिखने से पहले वही बैलेंस पढ़ सकते हैं। इसे consensus या conditional write रोकता है।',
   },
   down: {
     title: 'Failure detection: बंद या कटा?',
@@ -242,7 +242,7 @@ export const hi: LessonMessages = {
     atAPrice:
       'दोनों का पेमेंट हुआ। पर अगर तीनों replica बंद नहीं, सिर्फ़ कटे होते, तो वही पैसा वहाँ भी ख़र्च हो सकता था: split brain।',
     afterwards:
-      'दूसरा replica बंद है, कटा है या धीमा, यह पता नहीं चलता। बस timeout तय हो सकता है, और उसके बाद क्या करना है।',
+      'दूसरा replica बंद है, कटा है या धीमा, यह पता नहीं चलता। बस यह तय हो सकता है कि कितना रुकें, और फिर क्या हो।',
   },
   beat: {
     title: 'CAP theorem: हराकर दिखाइए',
@@ -277,7 +277,7 @@ export const hi: LessonMessages = {
     everybody: 'हर जगह',
     threeGoOn: 'पाँच में से तीन की majority है, इसलिए उनका काम चलता रहता है।',
     twoCannot: 'दो replica की majority नहीं बनती। उन्हें पता नहीं चल सकता कि बाक़ी तीन ने क्या तय किया।',
-    shePays: 'साउथ में आशा को ₹400 देने हैं, और पैसे पूरे हैं। फिर रवि को ₹300 देने हैं।',
+    shePays: 'साउथ में आशा का ₹400 का पेमेंट है, और पैसे पूरे हैं। फिर रवि का ₹300 का।',
     reach: 'CP: पेमेंट को majority चाहिए',
     isPaid: 'क्या आशा का पेमेंट होगा?',
     yes: 'हाँ',
@@ -316,7 +316,7 @@ export const figures: FigureMessages = {
   replicas: 'Replica',
   overlap: 'Quorum overlap',
   payment: (p) => `${p.name} ने ${p.at} पर ${p.amount} दिए`,
-  reached: (p) => `${p.name} को ${p.have} मिले, ${p.need} चाहिए`,
+  reached: (p) => `${p.name} की पहुँच ${p.have} तक, चाहिए ${p.need}`,
   read: (p) => `${p.name}: read ${p.value}`,
   wrote: (p) => `${p.name}: write ${p.value}`,
   violations: (p) => plural(p.n, 'violation', 'violations'),

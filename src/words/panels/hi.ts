@@ -48,8 +48,8 @@ const written = (it: KeptHi): PanelMessages => ({
       set: (p) => `${moment(p.at)}: ${p.who} का ${it.deed('write', p.amount)}`,
     },
     pinned:
-      'शुरुआत का seed ऐसे चुना है कि leader नॉर्थ में हो। देरी और टाइम-आउट उसी से निकलते हैं; रकम और तय टैप हमारे हैं।',
-    drawn: 'देरी और टाइम-आउट seed से निकलते हैं।',
+      'शुरुआत का seed ऐसे चुना है कि leader नॉर्थ में हो। देरी और timeout उसी से निकलते हैं; रकम और तय टैप हमारे हैं।',
+    drawn: 'देरी और timeout seed से निकलते हैं।',
     another: 'दूसरा seed',
     notice: 'लाइसेंस और क्रेडिट',
     same: 'वही seed, वही interventions: हर मशीन पर वही hash।',

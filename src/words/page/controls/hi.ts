@@ -61,10 +61,10 @@ export const hi: ControlMessages = {
   },
   undone: {
     other: 'पिछला काम',
-    rule: (p) => `mode “${p.rule}”`,
+    rule: (p) => `mode “${p.rule}” का चुनाव`,
     numbers: 'सेटिंग का बदलाव',
     traffic: 'ट्रैफ़िक का बदलाव',
-    mistake: 'injected bug',
+    mistake: 'injected bug का लगना',
     putRight: 'बग का हटना',
     seed: 'नया seed',
     start: 'नई शुरुआत',

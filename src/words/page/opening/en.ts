@@ -33,7 +33,7 @@ export const en = {
     engineersAp: '(This mode is AP: always answer.)',
     rule: 'Same partition, same taps. What if it always answered?',
     replay: 'Same network. Only the mode changed.',
-    bothToldYes: 'Each side said yes on its own: a violation of consistency.',
+    bothToldYes: 'Each side said yes alone: split brain, a consistency violation.',
     repair: 'Now repair the cables.',
     repairing: 'The partition is over. The replicas exchange what they missed.',
     settled: (p: { left: number; name: string; amount: number }) =>

@@ -30,7 +30,7 @@ export const hiLatn: OpeningMessages = {
     engineersAp: '(Yeh AP mode hai: jawab zaroor.)',
     rule: 'Wahi partition, wahi taps. Agar database hamesha jawab de, toh kya hoga?',
     replay: 'Network wahi hai. Sirf mode badla hai.',
-    bothToldYes: 'Dono sides ne alag-alag haan keh di: yeh consistency ka violation hai.',
+    bothToldYes: 'Dono sides ne alag-alag haan keh di: split brain, ek violation.',
     repair: 'Ab cables repair kijiye.',
     repairing: 'Partition khatam hua. Replicas aapas mein hisaab mila rahe hain.',
     settled: (p) =>

@@ -30,7 +30,7 @@ export const hi: OpeningMessages = {
     engineersAp: '(यह AP mode है: जवाब ज़रूर।)',
     rule: 'वही partition, वही टैप। अगर डेटाबेस हमेशा जवाब दे, तो क्या होगा?',
     replay: 'नेटवर्क वही है। सिर्फ़ mode बदला है।',
-    bothToldYes: 'दोनों हिस्सों ने अलग-अलग हाँ कह दी: यह consistency का violation है।',
+    bothToldYes: 'दोनों हिस्सों ने अलग-अलग हाँ कह दी: split brain, एक violation।',
     repair: 'अब केबल रिपेयर कीजिए।',
     repairing: 'Partition ख़त्म हुआ। Replica आपस में हिसाब मिला रहे हैं।',
     settled: (p) =>
