@@ -58,7 +58,7 @@ export const hiLatn: LessonMessages = {
     inTransit:
       'Partition ki zaroorat nahi padi. Replication mein time lagta hai: doosre write ki khabar se pehle dono replicas ne haan keh di.',
     earlierWins:
-      'Har replica apni ghadi se timestamp lagata hai. South alag hai: pehle wale payment se baad wala mitwaiye.',
+      'Har replica apni ghadi se timestamp lagata hai. South alag hai: aisa kijiye ki pehla payment doosre ko mita de.',
     clockAhead:
       'South ki ghadi aage kijiye. Pehle Asha se payment karwaiye, phir Ravi se. Phir repair kijiye.',
     lookedNewer:
