@@ -53,7 +53,7 @@ export const hi: LessonMessages = {
     inTransit:
       'Partition की ज़रूरत नहीं पड़ी। Replication में समय लगता है: दूसरे write की ख़बर से पहले दोनों replica हाँ कह चुके थे।',
     earlierWins:
-      'हर replica अपनी घड़ी से timestamp लगाता है। साउथ अलग है: पहले वाले पेमेंट से बाद वाला मिटवाइए।',
+      'हर replica अपनी घड़ी से timestamp लगाता है। साउथ अलग है: ऐसा कीजिए कि पहला पेमेंट दूसरे को मिटा दे।',
     clockAhead: 'साउथ की घड़ी आगे कीजिए। पहले आशा से पेमेंट करवाइए, फिर रवि से। फिर रिपेयर कीजिए।',
     lookedNewer:
       'यह clock skew है: एक घड़ी आगे थी, इसलिए पुराने write को नया timestamp मिला, और वही बचा।',
