@@ -1,6 +1,6 @@
 /** `systems`: what each system claims to show, beside what its runs come to. */
 import { parseArgs } from 'node:util';
-import { SYSTEMS } from '../engine/index.ts';
+import { BUILT_IN_SYSTEMS, runName } from '../engine/internal.ts';
 import type { Borne, Claim } from '../engine/index.ts';
 import { CLI_WORDS } from '../words/cli/index.ts';
 import type { CliWords } from '../words/cli/index.ts';
@@ -38,21 +38,21 @@ export async function systems(
     throw new UsageError(words.usage.oneScenario({ given: positionals.join(', ') }));
   const runs = whole(words, '--runs', values.runs ?? String(RUNS), 1, RUNS_MAX);
   const from = whole(words, '--from', values.from ?? '1', 0, Number.MAX_SAFE_INTEGER - runs);
-  const names = SYSTEMS.map(({ scenario }) => scenario.name);
+  const names = BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name);
   const asked = positionals.map((name) => choice(words, 'systems', name, names));
   const rows: Row[] = [];
-  for (const system of SYSTEMS) {
+  for (const system of BUILT_IN_SYSTEMS) {
     const { name } = system.scenario;
     if (asked.length > 0 && !asked.includes(name)) continue;
     for (const { claim, borne } of await claimsOf(system, from, runs)) {
-      const { id, run, unit, range, mean } = claim;
+      const { id, range, mean } = claim;
       const says = words.claims[name]?.[id] ?? id;
       rows.push({
         system: name,
         id,
-        run,
+        run: runName(system, claim),
         says,
-        unit,
+        unit: system.readings[claim.reading]!.unit,
         range,
         ...(mean && { meanRange: mean }),
         runs,

@@ -174,11 +174,10 @@ export type { Caught, SwarmBreach } from './swarm/swarm.ts';
 export type { Evidence } from './swarm/raft/evidence.ts';
 
 // Systems, and what each claims to show.
-export { SYSTEMS } from './systems/index.ts';
 export { BREAKER, CHECKS } from './systems/upi/scenario.ts';
 export { borneOut } from './systems/borne-out.ts';
 export type { Borne } from './systems/borne-out.ts';
-export type { Claim, Claimed, Deed, System, Try } from './systems/system.ts';
+export type { Deed, Try } from './systems/system.ts';
 
 // Ways to pay that say yes first, and their bill.
 export { BATCH } from './data/clearing/record.ts';
@@ -216,3 +215,5 @@ export type { Answers, World } from './lesson/worlds.ts';
 
 // Deprecated: kept for programs written against an earlier release.
 export { decide, isUnfinishedScenario, isWhole, storingHosts } from './scenario/deprecated.ts';
+export { SYSTEMS } from './systems/deprecated.ts';
+export type { Claim, Claimed, System } from './systems/deprecated.ts';

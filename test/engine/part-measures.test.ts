@@ -2,9 +2,10 @@
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import { MERGING } from '../../src/engine/systems/merging/index.ts';
-import { TRAINS } from '../../src/engine/systems/trains/index.ts';
+import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
 import { runOf } from './runs.ts';
 
+const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
 const SECOND = 1_000_000;
 
 test('all keys of the only service: the same numbers, by another way', () => {

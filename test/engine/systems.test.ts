@@ -2,6 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { SYSTEMS, borneOut, createSimulation, resolveScenario } from '../../src/engine/index.ts';
 import { ENGINE_REVISION } from '../../src/engine/index.ts';
+import { BUILT_IN_SYSTEMS, distinct, measureClaims, runName } from '../../src/engine/internal.ts';
+import { runOf } from '../../src/engine/systems/runs.ts';
+import { UPI } from '../../src/engine/systems/upi/index.ts';
 import { SYSTEM_WORDS } from '../../src/words/all-systems.ts';
 
 test('a range bears three runs in a hundred outside it, one value none', () => {
@@ -25,14 +28,17 @@ const EVERY_DAY: Readonly<Record<string, readonly string[]>> = {
   'upi-evening': ['cut', 'storm-breaker', 'two-phase', 'hasty'],
 };
 
-describe.each(SYSTEMS)('$scenario.name', (system) => {
-  const { scenario, runs, claims, unmeasured } = system;
+describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
+  const { scenario, variants, readings, claims } = system;
+
+  test('is plain JSON', () => {
+    const record = { scenario, variants, readings, claims };
+    expect(JSON.parse(JSON.stringify(record))).toStrictEqual(record);
+  });
 
   test('resolves, and says each of its claims in every language', () => {
-    for (const variant of Object.values(runs)) {
-      expect(resolveScenario({ ...variant, seed: 1, engineRevision: ENGINE_REVISION }).ok).toBe(
-        true,
-      );
+    for (const setup of distinct([...claims, system.picture])) {
+      expect(resolveScenario(runOf(system, setup, 1)).ok).toBe(true);
     }
     const ids = claims.map(({ id }) => id).toSorted();
     for (const says of Object.values(SYSTEM_WORDS[scenario.name]!)) {
@@ -41,19 +47,41 @@ describe.each(SYSTEMS)('$scenario.name', (system) => {
   });
 
   const few = process.env['PROVE'] ? undefined : EVERY_DAY[scenario.name];
-  const variants = Object.entries(runs).filter(([name]) => few?.includes(name) ?? true);
+  const setups = distinct(claims)
+    .map((setup) => [runName(system, setup), setup] as const)
+    .filter(([name]) => few?.includes(name) ?? true);
 
-  test.each(variants)('%s shows what it claims', (name, variant) => {
-    const run = { ...variant, seed: 7, engineRevision: ENGINE_REVISION };
-    const simulation = createSimulation(run, { measured: !unmeasured });
-    const about = claims
-      .filter(({ run }) => run === name)
-      .map((claim) => ({ ...claim, at: claim.at ?? scenario.duration }))
-      .toSorted((a, b) => a.at - b.at);
-    for (const claim of about) {
-      simulation.runUntil(claim.at);
-      const value = claim.measure(simulation);
-      expect.soft(borneOut(claim, [value]), `${claim.id}: ${value}`).toMatchObject({ holds: true });
+  test.each(setups)('%s shows what it claims', (_, setup) => {
+    const values = measureClaims(system, setup, 7);
+    expect(values.size).toBeGreaterThan(0);
+    for (const [id, value] of values) {
+      const claim = claims.find((one) => one.id === id)!;
+      expect.soft(borneOut(claim, [value]), `${id}: ${value}`).toMatchObject({ holds: true });
     }
   });
+});
+
+test('a claim does not hold if the state that its fault waits for never comes', () => {
+  // Only two-phase commit has prepared participants.
+  const { strategy: _, ...claim } = UPI.claims[0]!;
+  const system = { ...UPI, scenario: { ...UPI.scenario, duration: 3_500_000 }, claims: [claim] };
+  expect(borneOut(claim, [...measureClaims(system, claim, 1).values()]).holds).toBe(false);
+});
+
+test.each([
+  ['trains', 'cut-ap'],
+  ['upi', 'two-phase'],
+])('the released form of %s measures the same in its run %s', (name, run) => {
+  const position = SYSTEMS.findIndex(({ scenario }) => scenario.name === name);
+  const [{ runs, claims, unmeasured }, system] = [SYSTEMS[position]!, BUILT_IN_SYSTEMS[position]!];
+  const values = claims
+    .filter((claim) => claim.run === run)
+    .map(({ id, at = system.scenario.duration, measure }) => {
+      const seeded = { ...runs[run]!, seed: 7, engineRevision: ENGINE_REVISION };
+      const simulation = createSimulation(seeded, { measured: !unmeasured });
+      simulation.runUntil(at);
+      return [id, measure(simulation)] as const;
+    });
+  const setup = system.claims.find((claim) => runName(system, claim) === run)!;
+  expect(new Map(values)).toEqual(measureClaims(system, setup, 7));
 });

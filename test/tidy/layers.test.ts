@@ -8,6 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 
 const MODEL = 'engine/model.ts';
 const DOOR = 'engine/index.ts';
+const INTERNAL = 'engine/internal.ts';
 const FORMAT = 'engine/format';
 const DATA = ['engine/data', 'engine/data/record.ts', 'engine/data/wallet'];
 const RECORDS = ['engine/protocol', 'engine/protocol/record.ts'];
@@ -79,8 +80,17 @@ const SEES: Readonly<Record<string, readonly string[]>> = {
     ...SHARED,
     'engine/protocol/dynamo/types.ts',
   ],
+  'engine/reading': [
+    MODEL,
+    FORMAT,
+    ...DATA,
+    ...['history', 'measure', 'scenario', 'scenario/library'].map((folder) => `engine/${folder}`),
+    ...SHARED,
+    'valibot',
+  ],
   'engine/systems': [
     MODEL,
+    'engine/reading',
     ...['history', 'measure', 'scenario', 'scenario/library'].map((folder) => `engine/${folder}`),
     ...SHARED,
   ],
@@ -99,13 +109,14 @@ const SEES: Readonly<Record<string, readonly string[]>> = {
   'words/inside/en': [],
   records: [DOOR, 'jsonc-parser'],
   files: [DOOR, 'jsonc-parser'],
-  'worker/run': [DOOR, 'files', 'records'],
-  'store/run': [DOOR, 'files', 'share', 'worker/run', 'zustand/vanilla'],
+  'worker/run': [DOOR, INTERNAL, 'files', 'records'],
+  'store/run': [DOOR, INTERNAL, 'files', 'share', 'worker/run', 'zustand/vanilla'],
   view: ['atlas', 'd3', 'topojson-client'],
   'ui/map': OF_SCREEN,
   'ui/panels/time': OF_SCREEN,
   cli: [
     DOOR,
+    INTERNAL,
     'files',
     'records',
     'share',
@@ -114,7 +125,7 @@ const SEES: Readonly<Record<string, readonly string[]>> = {
     'node:fs',
     '@valibot/to-json-schema',
   ],
-  'cli/bench': [DOOR, 'records', 'share', 'words', 'words/inside/en', 'node:fs'],
+  'cli/bench': [DOOR, INTERNAL, 'records', 'share', 'words', 'words/inside/en', 'node:fs'],
   build: ['node:fs'],
   'a-new-layer': [],
 };

@@ -1,7 +1,7 @@
 /** A board on the map says what people who look at it are told: the time, how old it is, or to wait. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
-import { TRAINS } from '../../src/engine/systems/trains/index.ts';
+import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
 import { NOTHING_SAVED } from '../../src/store/files/saved.ts';
 import { initialState } from '../../src/store/run/initial.ts';
 import { shownText } from '../../src/ui/base/shown-text.ts';
@@ -13,6 +13,7 @@ import { takePicture } from '../../src/worker/run/picture.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { runOf } from '../engine/runs.ts';
 
+const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
 const SECOND = 1_000_000;
 
 /** Signs by place, some seconds into a run whose north is cut off from 20 to 40 s. */

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Scenario } from '../../src/engine/index.ts';
 import { MERGING } from '../../src/engine/systems/merging/index.ts';
-import { TRAINS } from '../../src/engine/systems/trains/index.ts';
+import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
 import { peopleOf } from '../../src/store/jobs/weaving.ts';
 import { linesOf } from '../../src/ui/panels/space-time/lines.ts';
 import { inSight } from '../../src/ui/told/in-sight.ts';
@@ -11,6 +11,7 @@ import { slotsOf } from '../../src/ui/told/slots.ts';
 import { Weaver } from '../../src/worker/weave/weaver.ts';
 import { runOf } from '../engine/runs.ts';
 
+const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
 const SECOND = 1_000_000;
 const { scenario } = MERGING;
 const lookingAt = (service: string, key: string): Scenario => ({

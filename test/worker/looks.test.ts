@@ -2,8 +2,9 @@
 import { expect, test } from 'vitest';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { OperationRecord, Run } from '../../src/engine/index.ts';
-import { TRAINS } from '../../src/engine/systems/trains/index.ts';
+import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
 
+const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
 const SECOND = 1_000_000;
 /** So long an answer may take: a new leader comes, or the line is whole again. */
 const PATIENCE = SECOND;

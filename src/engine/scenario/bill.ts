@@ -5,7 +5,7 @@
  */
 import { ledgerOf } from '../data/ledger/record.ts';
 import type { OperationRecord } from '../history/history.ts';
-import type { Key, Micros } from '../model.ts';
+import type { Key, Micros, OperationId } from '../model.ts';
 import { booksIn } from './books.ts';
 import type { Book, Kept, Way } from './books.ts';
 
@@ -20,6 +20,7 @@ export const CONFLICT_KINDS = [
 export type ConflictKind = (typeof CONFLICT_KINDS)[number];
 
 export interface Paid {
+  readonly id: OperationId;
   readonly client: string;
   readonly site: string;
   readonly at: Micros;
@@ -52,7 +53,7 @@ export interface Bill {
 /** An order that is accepted a moment before a batch is not late for taking the next. */
 const ON_ITS_WAY: Micros = 1_000_000;
 
-function amountOf({ op }: OperationRecord): number {
+export function amountOf({ op }: OperationRecord): number {
   if (op.f !== 'update' || op.change.kind === 'act') return 0;
   return op.change.kind === 'pay' ? op.change.amount : -op.change.amount;
 }
@@ -92,6 +93,7 @@ function belowZero({ asked, booked, first }: Book): Case | null {
 export function billOf(run: Kept, books: readonly Book[] = booksIn(run)): Bill {
   const { clients, sites } = run.scenario;
   const paid = (one: OperationRecord): Paid => ({
+    id: one.id,
     client: clients[one.client]!.id,
     site: sites[one.place]!.id,
     at: one.invokedAt,

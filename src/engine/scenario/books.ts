@@ -63,7 +63,7 @@ function copiesIn({ scenario, replicas }: Kept) {
 }
 
 /** What copies will agree on: all that any of them has where they merge, else the newest. */
-function agreed(versions: readonly HeldVersion[], { join }: Kind, first: Content): Content {
+export function agreed(versions: readonly HeldVersion[], { join }: Kind, first: Content): Content {
   if (join) return versions.reduce((all, { value }) => join(all, value), first);
   const inOrder = versions.toSorted(({ stamp: a }, { stamp: b }) => a[0] - b[0] || a[1] - b[1]);
   return inOrder.at(-1)?.value ?? first;

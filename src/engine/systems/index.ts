@@ -5,4 +5,4 @@ import type { System } from './system.ts';
 import { TRAINS } from './trains/index.ts';
 import { UPI, UPI_EVENING } from './upi/index.ts';
 
-export const SYSTEMS: readonly System[] = [TRAINS, MERGING, UPI, UPI_EVENING, PAYTM];
+export const BUILT_IN_SYSTEMS: readonly System[] = [TRAINS, MERGING, UPI, UPI_EVENING, PAYTM];

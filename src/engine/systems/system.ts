@@ -3,29 +3,74 @@
  * runs, and a claim that no run bears out is seen (`npm run systems`).
  */
 import type { Micros } from '../model.ts';
-import type { Intervention, Mode, Run, Scenario } from '../scenario/types.ts';
+import type { Filter, Readings } from '../reading/types.ts';
+import type { Intervention, Mode, Scenario, Setting } from '../scenario/types.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 
-/** What one of its runs differs in from the others. */
-export type Variant = Pick<Run, 'scenario' | 'mode' | 'settings' | 'interventions'>;
+/** Both ends belong to it. */
+export type Range = readonly [least: number, most: number];
 
-export interface Claim {
+/** The first moment at which a named reading has this value; it is looked at once in `every`. */
+export interface Poll {
+  readonly reading: string;
+  readonly equals: number;
+  readonly every: Micros;
+}
+
+/** How a run differs from the system's scenario. */
+export interface Variant {
+  /** Keeps only these services, and of their clients only those at these sites. */
+  readonly only?: Pick<Filter, 'service' | 'site'>;
+  /** Applied before the strategy. */
+  readonly settings?: readonly {
+    readonly path: string;
+    readonly value: Setting['value'] | readonly string[];
+  }[];
+  /** In place of the scenario's. */
+  readonly timeline?: readonly Intervention[];
+  /** A fault that waits for a state: from `from` on, `when` it is reached, the service's leader crashes. */
+  readonly crashLeader?: {
+    readonly service: string;
+    readonly from: Micros;
+    readonly when: Poll;
+    readonly restartAfter: Micros;
+  };
+}
+
+/** One run of a system, but for its seed. Absent: the scenario as it is. */
+export interface Setup {
+  readonly variant?: string;
+  readonly strategy?: string;
+}
+
+export interface Claim extends Setup {
   /** Names its sentence. */
   readonly id: string;
-  /** Which of the system's runs bears it out. */
-  readonly run: string;
-  readonly unit: 'count' | 'share' | 'ms';
+  readonly reading: string;
   /** When it is measured; absent = at the end. */
-  readonly at?: Micros;
-  readonly measure: (simulation: Simulation) => number;
-  /**
-   * Both ends belong to it. One value holds in every run; a range holds if the mean lies in it, and so do
-   * 97 of 100 runs.
-   */
-  readonly range: readonly [least: number, most: number];
+  readonly at?: Micros | Poll;
+  /** One value holds in every run; a range holds if the mean lies in it, and so do 97 of 100 runs. */
+  readonly range: Range;
   /** Of what seldom happens: where the mean lies, too, once there are 100 runs. */
-  readonly mean?: readonly [least: number, most: number];
+  readonly mean?: Range;
 }
+
+/** For writing the claims about one setup, each in a line. A number is a range of one value. */
+export const claimsOn =
+  // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the caller names it
+  <R extends Readings>(setup: Setup) =>
+    (
+      id: string,
+      reading: keyof R & string,
+      range: number | Range,
+      more?: Pick<Claim, 'at' | 'mean'>,
+    ): Claim => ({
+      id,
+      ...setup,
+      reading,
+      range: typeof range === 'number' ? [range, range] : range,
+      ...more,
+    });
 
 /** A hand's act: whoever does it knows the moment. */
 export type HandAct = Intervention extends infer I
@@ -70,20 +115,18 @@ export interface Try {
   readonly from: Micros;
 }
 
-/** What `npm run systems` holds against its claims. */
-export interface Claimed {
+/** What `npm run systems` measures: plain JSON. */
+export interface SystemRecord {
   readonly scenario: Scenario;
-  /** Those that claims are about. */
-  readonly runs: Readonly<Record<string, Variant>>;
+  readonly variants: Readonly<Record<string, Variant>>;
+  readonly readings: Readings;
   readonly claims: readonly Claim[];
-  /** No claim asks for `measures()`: its runs are made without them, and sooner. */
-  readonly unmeasured?: true;
 }
 
 /** One that the page shows. */
-export interface System extends Claimed {
+export interface System extends SystemRecord {
   /** The run that is shown in small. */
-  readonly picture: string;
+  readonly picture: Setup;
   readonly tries: readonly Try[];
   /** What a run has come to so far: the numbers of its sentences, by name. */
   readonly told: (simulation: Simulation) => Readonly<Record<string, number>>;

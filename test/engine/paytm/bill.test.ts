@@ -125,6 +125,7 @@ test('the episode: who paid what, where and when', () => {
   const clients = paytm.clients.filter(({ workload }) => !workload);
   const run = started({ ...paytm, clients });
   run.runUntil(ms(55_000));
+  const idAt = (at: number) => run.history.find(({ invokedAt }) => invokedAt === ms(at))!.id;
   expect(billOf(run).conflicts).toEqual([
     {
       kind: 'below-zero',
@@ -133,8 +134,8 @@ test('the episode: who paid what, where and when', () => {
       from: 300,
       rupees: 100,
       payments: [
-        { client: 'kabir', site: 'delhi', at: ms(25_000), amount: 200 },
-        { client: 'divya', site: 'bengaluru', at: ms(27_000), amount: 200 },
+        { id: idAt(25_000), client: 'kabir', site: 'delhi', at: ms(25_000), amount: 200 },
+        { id: idAt(27_000), client: 'divya', site: 'bengaluru', at: ms(27_000), amount: 200 },
       ],
     },
     {
@@ -142,7 +143,9 @@ test('the episode: who paid what, where and when', () => {
       way: 'card',
       key: 'cards:family',
       rupees: 300,
-      payments: [{ client: 'kabir-card', site: 'delhi', at: ms(32_000), amount: 300 }],
+      payments: [
+        { id: idAt(32_000), client: 'kabir-card', site: 'delhi', at: ms(32_000), amount: 300 },
+      ],
     },
   ]);
 });

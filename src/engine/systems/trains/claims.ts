@@ -1,245 +1,88 @@
 /** What the boards must show, and why a run comes to such numbers. */
-import { asOf } from '../../history/as-of.ts';
-import type { OperationRecord } from '../../history/history.ts';
-import { olderThanTold, stalenessOf } from '../../measure/read-back.ts';
-import type { Micros } from '../../model.ts';
+import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
-import type { Simulation } from '../../scenario/simulation.ts';
-import type { Claim } from '../system.ts';
-import { trains } from './scenario.ts';
+import { claimsOn } from '../system.ts';
 
-const SOUTH = ['churchgate', 'mumbai-central', 'dadar'];
-const NORTH = ['andheri', 'borivali'];
-const ALL = [...SOUTH, ...NORTH];
 const CUT = { from: ms(20_000), to: ms(40_000) };
+const NORTH = ['andheri', 'borivali'];
+
+const reads = { operation: 'read' } as const;
+const inCut = { ...reads, from: 'partition', to: 'heal' } as const;
+const north = { ...inCut, site: NORTH };
+const south = { ...inCut, site: ['churchgate', 'mumbai-central', 'dadar'] };
+const fromDadar = { ...inCut, site: ['dadar', ...NORTH] };
 /** Long enough to notice the cut, or to choose a new leader. */
-const NOTICED = { from: CUT.from + ms(500), to: CUT.to };
+const noticed = { ...north, from: CUT.from + ms(500) };
 /** Where a new leader may be needed. */
-const LED = { from: CUT.from + ms(1000), to: CUT.to };
-const REPAIRED = CUT.to + ms(1000);
-const WHOLE_RUN = { from: 0, to: trains.duration };
+const led = { ...fromDadar, from: CUT.from + ms(1000) };
+const platform = { operation: 'write', key: 'platform' } as const;
+const announcements = { operation: 'write', key: 'expected', from: 'partition' } as const;
 
-/** Looks at these stations' boards that began in that time and are over. */
-function looks(
-  { scenario, history }: Simulation,
-  stations: readonly string[],
-  { from, to }: { readonly from: Micros; readonly to: Micros },
-): OperationRecord[] {
-  return history.filter(
-    ({ op, outcome, invokedAt, place }) =>
-      op.f === 'read' &&
-      outcome !== null &&
-      invokedAt >= from &&
-      invokedAt < to &&
-      stations.includes(scenario.sites[place]!.id),
-  );
-}
+export const READINGS = {
+  'read-availability': { measure: 'availability', ...reads, unit: 'share' },
+  'slowest-read': { measure: 'latency', percentile: 100, ...reads, unit: 'ms' },
+  'stale-reads': { measure: 'staleReads', ...reads, unit: 'count' },
+  'age-violations': { measure: 'ageViolations', unit: 'count' },
+  'north-requests': { measure: 'requests', ...noticed, unit: 'count' },
+  'north-ok': { measure: 'ok', ...noticed, unit: 'count' },
+  'north-availability': { measure: 'availability', ...north, unit: 'share' },
+  'north-stale-reads': { measure: 'staleReads', ...north, unit: 'count' },
+  'north-staleness': { measure: 'staleness', ...north, unit: 'ms' },
+  'north-age': { measure: 'age', ...north, unit: 'ms' },
+  'south-availability': { measure: 'availability', ...south, unit: 'share' },
+  'from-dadar-availability': { measure: 'availability', ...led, unit: 'share' },
+  'from-dadar-stale-reads': { measure: 'staleReads', ...fromDadar, unit: 'count' },
+  'announcements-ok': { measure: 'ok', ...announcements, unit: 'count' },
+  'platform-ok': { measure: 'ok', ...platform, unit: 'count' },
+  'platform-failed': { measure: 'requests', ...platform, outcome: 'failed', unit: 'count' },
+  'platform-4-lost': { measure: 'lostWrites', ...platform, client: 'announcer', unit: 'count' },
+  'boards-with-4': { measure: 'replicas', key: 'platform', holding: 4, unit: 'count' },
+  'boards-with-6': { measure: 'replicas', key: 'platform', holding: 6, unit: 'count' },
+} as const satisfies Readings;
 
-const answered = (all: readonly OperationRecord[]): OperationRecord[] =>
-  all.filter(({ outcome }) => outcome === 'ok');
-const share = (part: number, of: number): number => (of === 0 ? 0 : part / of);
-const answeredShare = (all: readonly OperationRecord[]): number =>
-  share(answered(all).length, all.length);
+const on = claimsOn<typeof READINGS>;
+const wholeCp = on({ variant: 'whole', strategy: 'wait' });
+const wholeAp = on({ variant: 'whole', strategy: 'guess' });
+const cutCp = on({ variant: 'cut', strategy: 'wait' });
+const cutAp = on({ variant: 'cut', strategy: 'guess' });
+const cutBounded = on({ variant: 'cut', strategy: 'say-how-old' });
+const controlCp = on({ variant: 'control', strategy: 'wait' });
 
-/** How long each of them had been out of date; those that were not are left out. */
-function behind(simulation: Simulation, all: readonly OperationRecord[]): Micros[] {
-  const staleness = stalenessOf(simulation.history);
-  return all.flatMap(({ id }) => {
-    const { k, t } = staleness.get(id) ?? { k: 0, t: 0 };
-    return k > 0 ? [t] : [];
-  });
-}
+const BEFORE_HEAL = { at: CUT.to - 1 };
+const AFTER_HEAL = { at: CUT.to + ms(1000) };
 
-const slowest = (all: readonly OperationRecord[]): number =>
-  Math.max(0, ...all.map(({ invokedAt, finishedAt }) => finishedAt - invokedAt)) / 1000;
-
-/** How old answers said that they may be. */
-const agesTold = (all: readonly OperationRecord[]): Micros[] =>
-  all.flatMap((look) => {
-    const at = asOf(look);
-    return at === undefined ? [] : [look.invokedAt - at];
-  });
-
-const announced = ({ history }: Simulation, key: string): readonly OperationRecord[] =>
-  history.filter(({ op }) => op.f !== 'read' && op.key === key);
-
-/** How many boards have this platform. */
-const boardsWith = (simulation: Simulation, platform: number): number =>
-  simulation.replicas.filter(({ slot }) => simulation.held(slot, 'platform')?.data === platform)
-    .length;
-
-export const CLAIMS: readonly Claim[] = [
-  {
-    id: 'whole-cp-answered',
-    run: 'whole-cp',
-    unit: 'share',
-    measure: (run) => answeredShare(looks(run, ALL, WHOLE_RUN)),
-    range: [1, 1],
-  },
-  {
-    // A read asks a majority.
-    id: 'whole-cp-behind',
-    run: 'whole-cp',
-    unit: 'count',
-    measure: (run) => behind(run, looks(run, ALL, WHOLE_RUN)).length,
-    range: [0, 0],
-  },
-  {
-    id: 'whole-ap-answered',
-    run: 'whole-ap',
-    unit: 'share',
-    measure: (run) => answeredShare(looks(run, ALL, WHOLE_RUN)),
-    range: [1, 1],
-  },
-  {
-    id: 'whole-ap-slowest',
-    run: 'whole-ap',
-    unit: 'ms',
-    measure: (run) => slowest(looks(run, ALL, WHOLE_RUN)),
-    range: [0, 5],
-  },
-  {
-    // An announcement takes 8 to 24 ms to the other boards: 0.1 such looks each, and 11 of them.
-    id: 'whole-ap-behind',
-    run: 'whole-ap',
-    unit: 'count',
-    measure: (run) => behind(run, looks(run, ALL, WHOLE_RUN)).length,
-    range: [0, 6],
-  },
-  {
-    // 8 people, 19.5 s, a look every 2.5 s.
-    id: 'cut-cp-north-asked',
-    run: 'cut-cp',
-    unit: 'count',
-    measure: (run) => looks(run, NORTH, NOTICED).length,
-    range: [50, 75],
-  },
-  {
-    // Two of five copies are no majority.
-    id: 'cut-cp-north-answered',
-    run: 'cut-cp',
-    unit: 'count',
-    measure: (run) =>
-      answered(looks(run, NORTH, NOTICED)).filter(({ finishedAt }) => finishedAt < CUT.to).length,
-    range: [0, 0],
-  },
-  {
-    // If the leader was in the north, a new one is there within a second.
-    id: 'cut-cp-south-answered',
-    run: 'cut-cp',
-    unit: 'share',
-    measure: (run) => answeredShare(looks(run, SOUTH, CUT)),
-    range: [0.88, 1],
-  },
-  {
-    id: 'cut-ap-north-answered',
-    run: 'cut-ap',
-    unit: 'share',
-    measure: (run) => answeredShare(looks(run, NORTH, CUT)),
-    range: [1, 1],
-  },
-  {
-    // From the first announcement after the cut on, which comes 0 to 6 s later.
-    id: 'cut-ap-north-behind',
-    run: 'cut-ap',
-    unit: 'count',
-    measure: (run) => behind(run, looks(run, NORTH, CUT)).length,
-    range: [38, 70],
-  },
-  {
-    id: 'cut-ap-north-oldest',
-    run: 'cut-ap',
-    unit: 'ms',
-    measure: (run) => Math.max(0, ...behind(run, looks(run, NORTH, CUT))) / 1000,
-    range: [0, 20_000],
-  },
-  {
-    // 10 of 20 s.
-    id: 'dark-north-answered',
-    run: 'cut-dark',
-    unit: 'share',
-    measure: (run) => answeredShare(looks(run, NORTH, CUT)),
-    range: [0.35, 0.65],
-  },
-  {
-    id: 'dark-north-oldest',
-    run: 'cut-dark',
-    unit: 'ms',
-    measure: (run) => Math.max(0, ...agesTold(looks(run, NORTH, CUT))) / 1000,
-    range: [0, 10_000],
-  },
-  {
-    id: 'dark-older-than-told',
-    run: 'cut-dark',
-    unit: 'count',
-    measure: ({ history }) => olderThanTold(history),
-    range: [0, 0],
-  },
-  {
-    id: 'platform-ap-taken',
-    run: 'cut-ap',
-    unit: 'count',
-    measure: (run) => answered(announced(run, 'platform')).length,
-    range: [2, 2],
-  },
-  {
-    // The newer clock wins.
-    id: 'platform-ap-six',
-    run: 'cut-ap',
-    unit: 'count',
-    at: REPAIRED,
-    measure: (run) => boardsWith(run, 6),
-    range: [ALL.length, ALL.length],
-  },
-  {
-    id: 'platform-ap-lost',
-    run: 'cut-ap',
-    unit: 'count',
-    measure: (run) =>
-      run.measures().lostWrites.filter(({ key, data }) => key === 'platform' && data === 4).length,
-    range: [1, 1],
-  },
-  {
-    // The station master is with two of five.
-    id: 'platform-cp-refused',
-    run: 'cut-cp',
-    unit: 'count',
-    measure: (run) =>
-      announced(run, 'platform').filter(({ outcome }) => outcome === 'failed').length,
-    range: [1, 1],
-  },
-  {
-    id: 'platform-cp-four',
-    run: 'cut-cp',
-    unit: 'count',
-    at: REPAIRED,
-    measure: (run) => boardsWith(run, 4),
-    range: [ALL.length, ALL.length],
-  },
-  {
-    // Three of five go on, with a new leader if need be.
-    id: 'control-cp-answered',
-    run: 'control-cp',
-    unit: 'share',
-    measure: (run) => answeredShare(looks(run, ['dadar', ...NORTH], LED)),
-    range: [1, 1],
-  },
-  {
-    id: 'control-cp-behind',
-    run: 'control-cp',
-    unit: 'count',
-    measure: (run) => behind(run, looks(run, ['dadar', ...NORTH], CUT)).length,
-    range: [0, 0],
-  },
-  {
-    // The control room is with two of five.
-    id: 'control-cp-announced',
-    run: 'control-cp',
-    unit: 'count',
-    measure: (run) =>
-      answered(announced(run, 'expected')).filter(
-        ({ invokedAt, finishedAt }) => invokedAt >= CUT.from && finishedAt < CUT.to,
-      ).length,
-    range: [0, 0],
-  },
+export const CLAIMS = [
+  wholeCp('whole-cp-answered', 'read-availability', 1),
+  // A read asks a majority.
+  wholeCp('whole-cp-behind', 'stale-reads', 0),
+  wholeAp('whole-ap-answered', 'read-availability', 1),
+  wholeAp('whole-ap-slowest', 'slowest-read', [0, 5]),
+  // An announcement takes 8 to 24 ms to the other boards: 0.1 such looks each, and 11 of them.
+  wholeAp('whole-ap-behind', 'stale-reads', [0, 6]),
+  // 8 people, 19.5 s, a look every 2.5 s.
+  cutCp('cut-cp-north-asked', 'north-requests', [50, 75]),
+  // Two of five replicas are no majority.
+  cutCp('cut-cp-north-answered', 'north-ok', 0, BEFORE_HEAL),
+  // If the leader was in the north, a new one is there within a second.
+  cutCp('cut-cp-south-answered', 'south-availability', [0.88, 1]),
+  cutAp('cut-ap-north-answered', 'north-availability', 1),
+  // From the first announcement after the cut on, which comes 0 to 6 s later.
+  cutAp('cut-ap-north-behind', 'north-stale-reads', [38, 70]),
+  cutAp('cut-ap-north-oldest', 'north-staleness', [0, 20_000]),
+  // 10 of 20 s.
+  cutBounded('dark-north-answered', 'north-availability', [0.35, 0.65]),
+  cutBounded('dark-north-oldest', 'north-age', [0, 10_000]),
+  cutBounded('dark-older-than-told', 'age-violations', 0),
+  cutAp('platform-ap-taken', 'platform-ok', 2),
+  // The newer clock wins.
+  cutAp('platform-ap-six', 'boards-with-6', 5, AFTER_HEAL),
+  cutAp('platform-ap-lost', 'platform-4-lost', 1),
+  // The station master is with two of five.
+  cutCp('platform-cp-refused', 'platform-failed', 1),
+  cutCp('platform-cp-four', 'boards-with-4', 5, AFTER_HEAL),
+  // Three of five go on, with a new leader if need be.
+  controlCp('control-cp-answered', 'from-dadar-availability', 1),
+  controlCp('control-cp-behind', 'from-dadar-stale-reads', 0),
+  // The control room is with two of five.
+  controlCp('control-cp-announced', 'announcements-ok', 0, BEFORE_HEAL),
 ];

@@ -1,84 +1,63 @@
 import { ms } from '../../scenario/common.ts';
 import { blockOf } from '../../scenario/one-way.ts';
-import type { Intervention, Scenario } from '../../scenario/types.ts';
-import type { System, Variant } from '../system.ts';
-import { CLAIMS, EVENING_CLAIMS, PAID_AT } from './claims.ts';
+import type { System } from '../system.ts';
+import { CLAIMS, EVENING_CLAIMS, EVENING_READINGS, READINGS } from './claims.ts';
 import { ANSWERS_LOST, BANK_LINE, CUT, upi, upiEvening } from './scenario.ts';
 import { EVENING_TRIES, TRIES, pays, told } from './shown.ts';
 
-const under = (scenario: Scenario, strategy?: string): Variant => ({
-  scenario,
-  settings: strategy === undefined ? [] : [{ path: 'strategy', value: strategy }],
-  interventions: [],
-});
-
-const paying = (scenario: Scenario, ...more: Intervention[]): Scenario => ({
-  ...scenario,
-  timeline: [{ ...pays('meera', 'divya'), at: PAID_AT }, ...more],
-});
+const PAID_AT = ms(3000);
+const payment = { ...pays('meera', 'divya'), at: PAID_AT };
 
 const ALONE = 'switch-mumbai';
-const { switch: replicated } = upi.services;
-
 /** The switch on one machine, with a journal. */
-const alone: Scenario = {
-  ...upi,
-  services: {
-    ...upi.services,
-    switch: { ...replicated!, hosts: [ALONE], raft: { ...replicated!.raft, checkQuorum: false } },
-  },
-  clients: upi.clients.map((client) => ({ ...client, host: ALONE })),
+const alone = [
+  { path: 'services.switch.hosts', value: [ALONE] },
+  { path: 'services.switch.raft.checkQuorum', value: false },
+  ...upi.clients.map(({ id }) => ({ path: `clients.${id}.host`, value: ALONE })),
+];
+
+/** The coordinator crashes once both banks have voted yes. */
+const crashLeader = {
+  service: 'switch',
+  from: PAID_AT,
+  when: { reading: 'prepared', equals: 2, every: ms(1) },
+  restartAfter: ms(20_000),
 };
 
 export const UPI: System = {
   scenario: upi,
-  unmeasured: true,
-  runs: {
-    cut: under({
-      ...upi,
-      timeline: [{ kind: 'cut', at: PAID_AT - 1, fibres: BANK_LINE }, ...paying(upi).timeline],
-    }),
-    'two-phase': under(paying(upi), 'two-phase'),
-    'two-phase-alone': under(paying(alone), 'two-phase'),
-    'alone-gone': under(paying(alone, { kind: 'crash', at: PAID_AT + ms(20), host: ALONE })),
+  variants: {
+    cut: { timeline: [{ kind: 'cut', at: PAID_AT - 1, fibres: BANK_LINE }, payment] },
+    failover: { timeline: [payment], crashLeader },
+    alone: { settings: alone, timeline: [payment], crashLeader },
+    'alone-gone': {
+      settings: alone,
+      timeline: [payment, { kind: 'crash', at: PAID_AT + ms(20), host: ALONE }],
+    },
   },
+  readings: READINGS,
   claims: CLAIMS,
-  picture: 'cut',
+  picture: { variant: 'cut' },
   tries: TRIES,
   told,
 };
 
-const whole: Scenario = { ...upiEvening, timeline: [] };
 const { pairs } = blockOf(upi, ANSWERS_LOST);
-const answersLost: Scenario = {
-  ...upiEvening,
-  timeline: [
-    { kind: 'block', at: CUT.from, pairs },
-    { kind: 'unblock', at: CUT.to, pairs },
-  ],
-};
 
 export const UPI_EVENING: System = {
   scenario: upiEvening,
-  unmeasured: true,
-  runs: {
-    whole: under(whole),
-    cut: under(upiEvening),
-    ...Object.fromEntries(
-      ['growing', 'storm', 'storm-breaker', 'breaker', 'two-phase'].map((name) => [
-        name,
-        under(upiEvening, name),
-      ]),
-    ),
-    'answers-lost': under(answersLost),
-    'answers-lost-saga': under(answersLost, 'saga'),
-    'answers-lost-two-phase': under(answersLost, 'two-phase'),
-    hasty: under(answersLost, 'hasty'),
-    'slow-bank': under(whole, 'slow-bank'),
-    'slow-bank-limit': under(whole, 'slow-bank-limit'),
+  variants: {
+    whole: { timeline: [] },
+    'answers-lost': {
+      timeline: [
+        { kind: 'block', at: CUT.from, pairs },
+        { kind: 'unblock', at: CUT.to, pairs },
+      ],
+    },
   },
+  readings: EVENING_READINGS,
   claims: EVENING_CLAIMS,
-  picture: 'cut',
+  picture: {},
   tries: EVENING_TRIES,
   told,
 };

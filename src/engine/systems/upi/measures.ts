@@ -1,4 +1,4 @@
-/** What claims and sentences count in a run of payments between banks. */
+/** What sentences count in a run of payments between banks. */
 import type { PaymentsSeen } from '../../scenario/payments-seen.ts';
 import type { Simulation } from '../../scenario/simulation.ts';
 

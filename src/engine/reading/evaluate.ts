@@ -1,0 +1,75 @@
+/** The value of a reading at a simulation's current moment, and the operations behind it. */
+import type { Micros } from '../model.ts';
+import { createSimulation } from '../scenario/create.ts';
+import type { Simulation } from '../scenario/simulation.ts';
+import { STRATEGY } from '../scenario/strategies.ts';
+import type { Run } from '../scenario/types.ts';
+import { MEASURES, OBSERVED, sum } from './measures.ts';
+import type { Measurement, Reading, Readings, Result } from './types.ts';
+
+/** Every scenario has these. */
+export const COMMON_READINGS: Readings = {
+  availability: { measure: 'availability', unit: 'share' },
+  p50: { measure: 'latency', percentile: 50, unit: 'ms' },
+  p99: { measure: 'latency', percentile: 99, unit: 'ms' },
+};
+
+export const measurementsIn = (reading: Reading): readonly Measurement[] =>
+  'op' in reading ? reading.of.flatMap(measurementsIn) : [reading];
+
+/** Whether any of them needs `measures()` of its simulation. */
+export const isObserved = (readings: readonly Reading[]): boolean =>
+  readings
+    .flatMap(measurementsIn)
+    .some(({ measure, strategy }) => strategy === undefined && OBSERVED.includes(measure));
+
+/** A simulation at time 0 with only the observers that these readings need. `end`: as in `Watching`. */
+export function simulationFor(run: Run, readings: readonly Reading[], end?: Micros): Simulation {
+  const measured = isObserved(readings);
+  return createSimulation(run, { measured, chronicle: false, ...(end !== undefined && { end }) });
+}
+
+/** The same run up to the same moment under another strategy, which brings its own mode. */
+function under(strategy: string, { run, now }: Simulation, reading: Reading): Simulation {
+  const { mode: _, ...rest } = run;
+  const settings = [...run.settings, { path: STRATEGY, value: strategy }];
+  const other = simulationFor({ ...rest, settings }, [reading]);
+  other.runUntil(now);
+  return other;
+}
+
+/** Changes nothing in the simulation. Throws for a `strategy` that its scenario does not have. */
+export function evaluate(reading: Reading, simulation: Simulation): Result {
+  if (!('op' in reading)) {
+    const { strategy, ...own } = reading;
+    const run = strategy === undefined ? simulation : under(strategy, simulation, own);
+    return MEASURES[own.measure](run, own as never);
+  }
+  const parts = reading.of.map((part) => evaluate(part, simulation));
+  const values = parts.flatMap(({ value }) => value ?? []);
+  const [first, ...others] = values;
+  if (first === undefined || values.length < parts.length) return { value: null, operations: [] };
+  const { operations } = parts[0]!;
+  const ofOthers = new Set(parts.slice(1).flatMap((part) => part.operations));
+  switch (reading.op) {
+    case 'plus':
+      return { value: sum(values), operations: [...new Set([...operations, ...ofOthers])] };
+    case 'minus':
+      return {
+        value: first - sum(others),
+        operations: operations.filter((id) => !ofOthers.has(id)),
+      };
+    case 'min':
+      return parts[values.indexOf(Math.min(...values))]!;
+    case 'ratio':
+      return { value: others[0] === 0 ? null : first / others[0]!, operations };
+  }
+}
+
+export const valuesOf = (
+  readings: Readings,
+  simulation: Simulation,
+): Record<string, number | null> =>
+  Object.fromEntries(
+    Object.entries(readings).map(([name, reading]) => [name, evaluate(reading, simulation).value]),
+  );

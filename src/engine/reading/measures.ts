@@ -1,0 +1,210 @@
+/** How each measure is taken from a simulation at its current moment. */
+import { KINDS } from '../data/index.ts';
+import { asOf } from '../history/as-of.ts';
+import type { OperationRecord } from '../history/history.ts';
+import { answered } from '../measure/availability.ts';
+import { quantile } from '../measure/latency.ts';
+import { stalenessOf } from '../measure/read-back.ts';
+import type { Micros } from '../model.ts';
+import { isRegisterAt } from '../scenario/acts.ts';
+import { amountOf, billOf, rupeesOf } from '../scenario/bill.ts';
+import { agreed, booksIn } from '../scenario/books.ts';
+import { kindsAmong } from '../scenario/kinds.ts';
+import { moneyIn, openIn } from '../scenario/money.ts';
+import type { Simulation } from '../scenario/simulation.ts';
+import { keysOf, latencyOf, matches, operationsOf, timeOf } from './select.ts';
+import type { DiscrepancyFilter, Filter, KeyFilter, Measure, Moment } from './types.ts';
+import type { Parameters, ReplicaFilter, Result } from './types.ts';
+
+type Operations = readonly OperationRecord[];
+
+const kindsOf = kindsAmong(KINDS);
+
+export const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
+
+const result = (value: number | null, operations: Operations = []): Result => ({
+  value,
+  operations: operations.map(({ id }) => id),
+});
+const counted = (operations: Operations): Result => result(operations.length, operations);
+
+/** The longest of their times, in ms. */
+function longest(all: Operations, timeOfOne: (one: OperationRecord) => Micros): Result {
+  if (all.length === 0) return result(null);
+  const worst = all.reduce((a, b) => (timeOfOne(b) > timeOfOne(a) ? b : a));
+  return result(timeOfOne(worst) / 1000, [worst]);
+}
+
+function msSince(run: Simulation, since: Moment, time: Micros | null): number | null {
+  const start = timeOf(since, run);
+  return time === null || start > run.now ? null : (time - start) / 1000;
+}
+
+const finished = (run: Simulation, filter: Filter): Operations =>
+  operationsOf(run, filter).filter(({ outcome }) => outcome !== null);
+
+/** The stale reads of registers, and for how long each had been out of date. */
+function stale(run: Simulation, filter: Filter) {
+  const staleness = stalenessOf(run.history);
+  const reads = operationsOf(run, filter).filter(
+    ({ id, service, op }) =>
+      staleness.get(id)?.k && isRegisterAt(run.scenario.services[service]!, op.key),
+  );
+  return { reads, by: ({ id }: OperationRecord): Micros => staleness.get(id)!.t };
+}
+
+const ageOf = (read: OperationRecord): Micros => read.invokedAt - (asOf(read) ?? NaN);
+
+const among = (run: Simulation, filter: Filter, ids: readonly number[]): Operations => {
+  const wanted = new Set(ids);
+  return operationsOf(run, filter).filter(({ id }) => wanted.has(id));
+};
+
+/** What each selected replica holds of each selected key. */
+const contents = (run: Simulation, filter: ReplicaFilter) =>
+  keysOf(run, filter).flatMap(({ service, key, replicas }) =>
+    replicas.map(({ slot }) => {
+      const held = run.held(slot, key);
+      return { data: held?.data, shown: held && run.show(service, key, held) };
+    }),
+  );
+
+const CONFLICTS = {
+  overdraft: 'below-zero',
+  lost: 'forgotten',
+  declined: 'declined',
+  unposted: 'waiting',
+  unacknowledged: 'untold',
+  late: 'late',
+} as const;
+
+const accounts = (run: Simulation, { service, key }: KeyFilter) =>
+  booksIn(run).filter((book) => matches(service, book.home) && matches(key, book.key));
+
+function discrepancies(run: Simulation, { kind, above = -Infinity, ...keys }: DiscrepancyFilter) {
+  const found = billOf(run, accounts(run, keys)).conflicts.filter(
+    (one) => (!kind || one.kind === CONFLICTS[kind]) && one.rupees > above,
+  );
+  return { found, operations: found.flatMap(({ payments }) => payments.map(({ id }) => id)) };
+}
+
+/** The measures that need a simulation to be composed with `measured`. */
+export const OBSERVED: readonly Measure[] = ['lostWrites', 'convergenceTime'];
+
+export const MEASURES: {
+  readonly [M in Measure]: (run: Simulation, given: Parameters[M]) => Result;
+} = {
+  requests: (run, filter) => counted(finished(run, filter)),
+  ok: (run, filter) => counted(finished(run, filter).filter(({ outcome }) => outcome === 'ok')),
+  unanswered: (run, filter) => counted(finished(run, filter).filter((one) => !answered(one))),
+  availability(run, filter) {
+    const all = finished(run, filter);
+    const yes = all.filter(answered);
+    return result(all.length === 0 ? null : yes.length / all.length, yes);
+  },
+  amount(run, filter) {
+    const payments = finished(run, filter).filter((one) => amountOf(one) !== 0);
+    return result(sum(payments.map(amountOf)), payments);
+  },
+  latency(run, filter) {
+    const ok = finished(run, filter).filter(({ outcome }) => outcome === 'ok');
+    const time = quantile(Float64Array.from(ok, latencyOf).sort(), filter.percentile / 100);
+    return longest(
+      ok.filter((one) => latencyOf(one) === time),
+      latencyOf,
+    );
+  },
+  age: (run, filter) =>
+    longest(
+      finished(run, filter).filter((one) => asOf(one) !== undefined),
+      ageOf,
+    ),
+
+  staleReads: (run, filter) => counted(stale(run, filter).reads),
+  staleness(run, filter) {
+    const { reads, by } = stale(run, filter);
+    return reads.length === 0 ? result(0) : longest(reads, by);
+  },
+  ageViolations(run, filter) {
+    const { reads, by } = stale(run, filter);
+    return counted(reads.filter((one) => by(one) > ageOf(one)));
+  },
+  lostWrites(run, filter) {
+    const versions = run.measures().lostWrites.map(({ version }) => version);
+    return counted(among(run, filter, versions));
+  },
+
+  inProgress(run, filter) {
+    const open = openIn(run).map(({ id }) => id);
+    return counted(among(run, filter, open));
+  },
+  pending(run, filter) {
+    const { flows } = run;
+    return counted(finished(run, filter).filter(({ id }) => flows?.inquiry(id)?.told === null));
+  },
+  prepared(run, filter) {
+    const money = moneyIn(run);
+    if (!money) return result(null);
+    const votes = ({ id }: OperationRecord): number =>
+      money.posted(id).ready.filter((bank) => matches(filter.participant, bank)).length;
+    const inDoubt = operationsOf(run, filter).filter(votes);
+    return result(sum(inDoubt.map(votes)), inDoubt);
+  },
+  completionTime(run, filter) {
+    const { flows } = run;
+    const open = new Set(openIn(run).map(({ id }) => id));
+    const endOf = ({ id }: OperationRecord): Micros =>
+      Math.max(0, ...(flows?.way(id) ?? []).map(({ answer }) => answer?.at ?? 0));
+    const ended = operationsOf(run, filter).filter((one) => !open.has(one.id) && endOf(one) > 0);
+    const [last] = ended.sort((a, b) => endOf(b) - endOf(a));
+    return last ? result(msSince(run, filter.since, endOf(last)), [last]) : result(null);
+  },
+
+  stored(run, filter) {
+    const keys = keysOf(run, filter);
+    if (keys.length === 0 || keys.some(({ replicas }) => replicas.length === 0))
+      return result(null);
+    const values = keys.map(({ service, key, replicas }) => {
+      const versions = replicas.flatMap(({ protocol, state }) =>
+        protocol.versions(state!).filter((version) => version.key === key),
+      );
+      const kind = kindsOf(run.scenario.services[service]!)(key);
+      return agreed(versions, kind, run.begins(service, key)).data ?? 0;
+    });
+    return result(sum(values));
+  },
+  siblings(run, filter) {
+    const counts = contents(run, filter).map(({ shown }) =>
+      shown?.as === 'versions' ? shown.items.length : 1,
+    );
+    return result(counts.length === 0 ? null : counts.reduce((a, b) => Math.max(a, b)));
+  },
+  replicas(run, { holding, ...filter }) {
+    const alike = contents(run, filter).filter(({ data, shown }) =>
+      typeof holding === 'number'
+        ? data === holding
+        : shown?.items.join('\n') === holding.join('\n'),
+    );
+    return result(alike.length);
+  },
+
+  posted(run, filter) {
+    const taken = booksIn(run).flatMap(({ booked }) =>
+      [...booked].flatMap(([id, { fate }]) => (fate === 'taken' ? [id] : [])),
+    );
+    return counted(among(run, filter, taken));
+  },
+  discrepancies(run, filter) {
+    const { found, operations } = discrepancies(run, filter);
+    return { value: found.length, operations };
+  },
+  discrepancyAmount(run, filter) {
+    const { found, operations } = discrepancies(run, filter);
+    return { value: rupeesOf(found), operations };
+  },
+  covered: (run, filter) => result(billOf(run, accounts(run, filter)).covered),
+  moneyCreated: (run) => result(moneyIn(run)?.made ?? null),
+
+  convergenceTime: (run, { since }) => result(msSince(run, since, run.measures().convergedAt)),
+  elapsed: (run, { since }) => result(msSince(run, since, run.now)),
+};

@@ -1,0 +1,83 @@
+/** What a filter selects: operations of the history, or replicas of keys. */
+import { fieldsOf } from '../data/record.ts';
+import type { OperationRecord } from '../history/history.ts';
+import type { Micros } from '../model.ts';
+import { amountOf } from '../scenario/bill.ts';
+import { wasOffline } from '../scenario/bill-seen.ts';
+import { paymentsIn } from '../scenario/money.ts';
+import type { Simulation } from '../scenario/simulation.ts';
+import type { Filter, Moment, Names, ReplicaFilter } from './types.ts';
+
+const fits = (name: string, id: string): boolean =>
+  name.endsWith('*') ? id.startsWith(name.slice(0, -1)) : id === name;
+
+/** Without names, every id matches. */
+export const matches = (names: Names | undefined, id: string | undefined): boolean =>
+  names === undefined ||
+  (id !== undefined &&
+    (typeof names === 'string' ? fits(names, id) : names.some((name) => fits(name, id))));
+
+const INTERVENTIONS = { partition: ['cut', 'block'], heal: ['heal', 'unblock'], crash: ['crash'] };
+
+/** Infinity where the run has no such intervention. */
+export function timeOf(moment: Moment, { scenario, run }: Simulation): Micros {
+  if (typeof moment === 'number') return moment;
+  const times = [...scenario.timeline, ...run.interventions]
+    .filter(({ kind }) => INTERVENTIONS[moment].includes(kind))
+    .map(({ at }) => at)
+    .sort((a, b) => a - b);
+  return times.at(moment === 'heal' ? -1 : 0) ?? Infinity;
+}
+
+const payeeOf = ({ op }: OperationRecord): string | undefined =>
+  op.f === 'update' ? fieldsOf(op.change, 'pay-to')?.['to']?.toString() : undefined;
+
+/** In the order of invocation, open ones included. */
+export function operationsOf(simulation: Simulation, filter: Filter): OperationRecord[] {
+  const { scenario, flows } = simulation;
+  const { operation, outcome, reason, within, above, stage, calls, offline } = filter;
+  const from = timeOf(filter.from ?? 0, simulation);
+  const to = timeOf(filter.to ?? Infinity, simulation);
+  const stages = new Map(stage ? paymentsIn(simulation).map((one) => [one.id, one.stage]) : []);
+  const succeeded = ({ id }: OperationRecord, call: string): boolean =>
+    flows?.way(id).some(({ act, answer }) => act === call && answer?.yes) ?? false;
+  return simulation.history.filter(
+    (one) =>
+      one.invokedAt >= from &&
+      one.invokedAt < to &&
+      matches(filter.service, one.service) &&
+      matches(filter.key, one.op.key) &&
+      matches(filter.host, scenario.services[one.service]!.hosts[one.replica]) &&
+      matches(filter.site, scenario.sites[one.place]!.id) &&
+      matches(filter.client, scenario.clients[one.client]!.id) &&
+      matches(filter.payee, payeeOf(one)) &&
+      matches(stage, stages.get(one.id)) &&
+      (!operation || (one.op.f === 'read') === (operation === 'read')) &&
+      (!outcome || one.outcome === outcome) &&
+      (!reason || one.why === reason) &&
+      (within === undefined || (one.outcome !== null && latencyOf(one) <= within)) &&
+      (above === undefined || amountOf(one) > above) &&
+      (!calls || calls.every((call) => succeeded(one, call))) &&
+      (offline === undefined || wasOffline(one) === offline),
+  );
+}
+
+export const latencyOf = (one: OperationRecord): Micros => one.finishedAt - one.invokedAt;
+
+/** Each selected key, with the selected replicas that are up and responsible for it. */
+export function keysOf({ scenario, replicas }: Simulation, filter: ReplicaFilter) {
+  return Object.entries(scenario.services).flatMap(([service, { initial }], index) => {
+    if (!matches(filter.service, service)) return [];
+    const up = replicas.filter(
+      (one) =>
+        one.service === index && one.state && matches(filter.host, scenario.hosts[one.host]!.id),
+    );
+    return Object.keys(initial)
+      .filter((key) => matches(filter.key, key))
+      .map((key) => ({
+        service,
+        key,
+        replicas: up.filter(({ protocol, state }) => protocol.responsible(state!, key)),
+      }));
+  });
+}

@@ -1,0 +1,102 @@
+/** A reading names a number of a run, as plain JSON. README.md defines each measure and filter. */
+import type { Micros, OperationId, Outcome, Why } from '../model.ts';
+
+/** An id, or any of several. One that ends in `*` stands for all ids that begin so. */
+export type Names = string | readonly string[];
+
+/** A time, or that of the run's first cut, last heal or first crash. */
+export type Moment = Micros | 'partition' | 'heal' | 'crash';
+
+export interface KeyFilter {
+  readonly service?: Names;
+  readonly key?: Names;
+}
+
+export interface ReplicaFilter extends KeyFilter {
+  readonly host?: Names;
+}
+
+/** Selects the operations that meet all of its fields. */
+export interface Filter extends ReplicaFilter {
+  readonly site?: Names;
+  readonly client?: Names;
+  readonly payee?: Names;
+  readonly operation?: 'read' | 'write';
+  readonly outcome?: Outcome;
+  readonly reason?: Why;
+  /** Invoked at `from` or later, and before `to`. */
+  readonly from?: Moment;
+  readonly to?: Moment;
+  /** Finished this soon after its invocation. */
+  readonly within?: Micros;
+  /** For more than this amount. */
+  readonly above?: number;
+  /** The stage that its flow is in now. */
+  readonly stage?: Names;
+  /** Each of these calls of its flow has succeeded. */
+  readonly calls?: readonly string[];
+  /** Approved by a card terminal without the issuer. */
+  readonly offline?: boolean;
+}
+
+/** The measures that take a `Filter` and nothing else. */
+export const OPERATION_MEASURES = [
+  'requests',
+  'ok',
+  'unanswered',
+  'availability',
+  'amount',
+  'age',
+  'staleReads',
+  'staleness',
+  'ageViolations',
+  'lostWrites',
+  'inProgress',
+  'pending',
+  'posted',
+] as const;
+
+export interface DiscrepancyFilter extends KeyFilter {
+  readonly kind?: 'overdraft' | 'lost' | 'declined' | 'unposted' | 'unacknowledged' | 'late';
+  readonly above?: number;
+}
+
+/** What each measure takes. */
+export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], Filter> {
+  latency: Filter & { readonly percentile: number };
+  prepared: Filter & { readonly participant?: Names };
+  completionTime: Filter & { readonly since: Moment };
+  stored: ReplicaFilter;
+  siblings: ReplicaFilter;
+  replicas: ReplicaFilter & { readonly holding: number | readonly string[] };
+  discrepancies: DiscrepancyFilter;
+  discrepancyAmount: DiscrepancyFilter;
+  covered: KeyFilter;
+  moneyCreated: unknown;
+  convergenceTime: { readonly since: Moment };
+  elapsed: { readonly since: Moment };
+}
+
+export type Measure = keyof Parameters;
+
+/** `strategy`: measured in a run with the same seed and interventions under that strategy. */
+export type Measurement = {
+  [M in Measure]: { readonly measure: M; readonly strategy?: string } & Parameters[M];
+}[Measure];
+
+export type Reading =
+  | Measurement
+  | { readonly op: 'plus' | 'minus' | 'min'; readonly of: readonly Reading[] }
+  | { readonly op: 'ratio'; readonly of: readonly [Reading, Reading] };
+
+/** The unit only says how the value is printed. */
+export type Readings = Readonly<
+  Record<string, Reading & { readonly unit: 'count' | 'share' | 'ms' }>
+>;
+
+export interface Result {
+  /** Null: there is nothing to measure, as for the latency of no operations. */
+  readonly value: number | null;
+  /** The operations that were counted, or the one that gave the value. */
+  readonly operations: readonly OperationId[];
+}

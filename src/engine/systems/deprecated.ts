@@ -1,0 +1,91 @@
+/** The systems in the shape in which they were released: named runs, and claims with a function. */
+import type { Micros } from '../model.ts';
+import { isObserved } from '../reading/evaluate.ts';
+import type { Simulation } from '../scenario/simulation.ts';
+import type { Run, Scenario } from '../scenario/types.ts';
+import { BUILT_IN_SYSTEMS } from './index.ts';
+import { distinct, runOf, startOf, valueOf } from './runs.ts';
+import type * as record from './system.ts';
+
+export interface Claim extends Pick<record.Claim, 'id' | 'range' | 'mean'> {
+  readonly run: string;
+  readonly unit: 'count' | 'share' | 'ms';
+  readonly at?: Micros;
+  readonly measure: (simulation: Simulation) => number;
+}
+
+export interface Claimed {
+  readonly scenario: Scenario;
+  readonly runs: Readonly<Record<string, Omit<Run, 'seed' | 'engineRevision'>>>;
+  readonly claims: readonly Claim[];
+  /** No claim asks for `measures()`. */
+  readonly unmeasured?: true;
+}
+
+export interface System extends Claimed, Pick<record.System, 'tries' | 'told'> {
+  readonly picture: string;
+}
+
+/** By system, the runs that were released under another name than `variant-strategy`. */
+const RELEASED_NAMES: Readonly<Record<string, string>> = {
+  'trains whole-wait': 'whole-cp',
+  'trains whole-guess': 'whole-ap',
+  'trains cut-wait': 'cut-cp',
+  'trains cut-guess': 'cut-ap',
+  'trains cut-say-how-old': 'cut-dark',
+  'trains control-wait': 'control-cp',
+  'merging default': 'merge',
+  'merging likes-later-wins': 'later-wins',
+  'merging list-decided-by-hand': 'decided-by-hand',
+  'merging seats-shared-out': 'shared-out',
+  'merging one-city-shared-out': 'one-city-buys',
+  'upi failover-two-phase': 'two-phase',
+  'upi alone-two-phase': 'two-phase-alone',
+  'upi-evening default': 'cut',
+  'upi-evening answers-lost-hasty': 'hasty',
+  'upi-evening whole-slow-bank': 'slow-bank',
+  'upi-evening whole-slow-bank-limit': 'slow-bank-limit',
+  'paytm default': 'merge',
+  'paytm wallet-later-wins': 'later-wins',
+  'paytm wallet-shared-out': 'shared-out',
+  'paytm wallet-majority': 'majority',
+};
+
+/** What `systems --json` prints as a claim's `run`. */
+export function runName({ scenario }: record.SystemRecord, setup: record.Setup): string {
+  const name = [setup.variant, setup.strategy].filter(Boolean).join('-') || 'default';
+  return RELEASED_NAMES[`${scenario.name} ${name}`] ?? name;
+}
+
+function released(system: record.System): System {
+  const { scenario, readings, picture, tries, told } = system;
+  const runs = distinct([...system.claims, picture]).map((setup) => {
+    const { seed: _, engineRevision: __, ...run } = runOf(system, setup, 0);
+    return [runName(system, setup), run] as const;
+  });
+  const claims = system.claims.map((claim): Claim => {
+    const { id, range, mean } = claim;
+    const at = startOf(system, claim);
+    return {
+      id,
+      run: runName(system, claim),
+      unit: readings[claim.reading]!.unit,
+      ...(at < Infinity && { at }),
+      measure: (simulation) => valueOf(system, claim, simulation),
+      range,
+      ...(mean && { mean }),
+    };
+  });
+  return {
+    scenario,
+    runs: Object.fromEntries(runs),
+    claims,
+    ...(!isObserved(Object.values(readings)) && { unmeasured: true }),
+    picture: runName(system, picture),
+    tries,
+    told,
+  };
+}
+
+/** @deprecated A system is a record of readings, variants and claims: see README.md. */
+export const SYSTEMS: readonly System[] = /* @__PURE__ */ BUILT_IN_SYSTEMS.map(released);

@@ -1,0 +1,281 @@
+/** Each measure against a recount that shares no code with it. */
+import { describe, expect, test } from 'vitest';
+import { ENGINE_REVISION, createSimulation } from '../../src/engine/index.ts';
+import type { OperationRecord, Run, Simulation } from '../../src/engine/index.ts';
+import { evaluate, simulationFor } from '../../src/engine/reading/evaluate.ts';
+import type { Filter, Reading } from '../../src/engine/reading/types.ts';
+import { MERGING } from '../../src/engine/systems/merging/index.ts';
+import { PAYTM } from '../../src/engine/systems/paytm/index.ts';
+import { runOf } from '../../src/engine/systems/runs.ts';
+import { TRAINS } from '../../src/engine/systems/trains/index.ts';
+import { UPI, UPI_EVENING } from '../../src/engine/systems/upi/index.ts';
+
+const SECOND = 1_000_000;
+type Test = (one: OperationRecord) => boolean;
+
+function at(seconds: number, run: Run): Simulation {
+  const simulation = createSimulation(run, { chronicle: false });
+  simulation.runUntil(seconds * SECOND);
+  return simulation;
+}
+const idsOf = (all: readonly OperationRecord[]) => all.map(({ id }) => id);
+const valueIn = (run: Simulation) => (reading: Reading) => evaluate(reading, run).value;
+const isOk: Test = ({ outcome }) => outcome === 'ok';
+const took = (one: OperationRecord) => one.finishedAt - one.invokedAt;
+const paid = ({ op }: OperationRecord) =>
+  op.f === 'update' && op.change.kind === 'pay' ? op.change.amount : 0;
+const total = (all: readonly OperationRecord[]) => all.reduce((sum, one) => sum + paid(one), 0);
+
+/** The reading counts exactly these operations, and there are some. */
+function expectCount(run: Simulation, reading: Reading, wanted: readonly OperationRecord[]): void {
+  expect(wanted.length).toBeGreaterThan(0);
+  expect(evaluate(reading, run)).toEqual({ value: wanted.length, operations: idsOf(wanted) });
+}
+
+const island: Run = {
+  scenario: 'mumbai-island-cut',
+  mode: 'cp',
+  settings: [],
+  seed: 3,
+  interventions: [],
+  engineRevision: ENGINE_REVISION,
+};
+
+describe('measures of the history', () => {
+  const run = at(40, island);
+  const value = valueIn(run);
+  const { sites, clients, services } = run.scenario;
+  const closed = run.history.filter(({ outcome }) => outcome !== null);
+  const some = closed.findLast(isOk)!;
+  const failed = closed.find(({ outcome }) => outcome === 'failed')!;
+  const client = clients[some.client]!.id;
+
+  test.each<[Filter, Test]>([
+    [{ site: sites[some.place]!.id }, ({ place }) => place === some.place],
+    [{ client: [client, 'nobody'] }, (one) => one.client === some.client],
+    [{ key: some.op.key }, ({ op }) => op.key === some.op.key],
+    [{ host: services['main']!.hosts[some.replica]! }, ({ replica }) => replica === some.replica],
+    [{ service: 'ma*', operation: 'read' }, ({ op }) => op.f === 'read'],
+    [{ operation: 'write' }, ({ op }) => op.f !== 'read'],
+    [{ outcome: 'failed' }, ({ outcome }) => outcome === 'failed'],
+    [{ reason: failed.why! }, ({ why }) => why === failed.why],
+    [{ from: 'partition', to: 'heal' }, ({ invokedAt: t }) => t >= 10 * SECOND && t < 30 * SECOND],
+    [{ from: some.invokedAt }, ({ invokedAt }) => invokedAt >= some.invokedAt],
+    [{ to: some.invokedAt }, ({ invokedAt }) => invokedAt < some.invokedAt],
+    [{ within: took(failed) }, (one) => took(one) <= took(failed)],
+    [{ above: 20 }, (one) => paid(one) > 20],
+  ])('the filter %j selects some requests and not others', (filter, holds) => {
+    expect(closed.every(holds)).toBe(false);
+    expectCount(run, { measure: 'requests', ...filter }, closed.filter(holds));
+  });
+
+  test('outcomes, availability and amount', () => {
+    const unanswered = closed.filter(({ outcome }) => /failed|unknown/.test(outcome!));
+    expectCount(run, { measure: 'ok' }, closed.filter(isOk));
+    expectCount(run, { measure: 'unanswered' }, unanswered);
+    expect(value({ measure: 'availability' })).toBeCloseTo(1 - unanswered.length / closed.length);
+    expect(value({ measure: 'amount', outcome: 'ok' })).toBe(total(closed.filter(isOk)));
+  });
+
+  test.each([1, 50, 99, 100])('latency at percentile %i is the nearest rank', (percentile) => {
+    const times = closed.filter(isOk).map(took);
+    const covers = (time: number) =>
+      times.filter((other) => other <= time).length * 100 >= percentile * times.length;
+    const wanted = Math.min(...times.filter(covers));
+    const result = evaluate({ measure: 'latency', percentile }, run);
+    expect(result.value).toBe(wanted / 1000);
+    expect(result.operations.map((id) => took(run.operation(id)!))).toEqual([wanted]);
+  });
+
+  test('an open request is not counted', () => {
+    const early = at((some.invokedAt + 1) / SECOND, island);
+    expect(early.operation(some.id)!.outcome).toBeNull();
+    expect(evaluate({ measure: 'requests' }, early).operations).not.toContain(some.id);
+  });
+
+  test('operators combine values and operations', () => {
+    const [all, ok] = [{ measure: 'requests' }, { measure: 'ok' }] as const;
+    const others = closed.filter((one) => !isOk(one));
+    expectCount(run, { op: 'minus', of: [all, ok] }, others);
+    expectCount(run, { op: 'min', of: [all, ok] }, closed.filter(isOk));
+    expect(value({ op: 'plus', of: [all, ok, ok] })).toBe(3 * closed.length - 2 * others.length);
+    expect(value({ op: 'ratio', of: [ok, all] })).toBeCloseTo(1 - others.length / closed.length);
+  });
+
+  test('what cannot be measured is null, also inside an operator', () => {
+    const none = { measure: 'availability', client: 'nobody' } as const;
+    const readings: Reading[] = [
+      none,
+      { measure: 'latency', percentile: 50, client: 'nobody' },
+      { measure: 'stored', key: 'nothing' },
+      { measure: 'elapsed', since: 'crash' },
+      { op: 'plus', of: [{ measure: 'ok' }, none] },
+      { op: 'ratio', of: [{ measure: 'ok' }, { measure: 'ok', from: 'crash' }] },
+    ];
+    expect(readings.map(value)).toEqual(readings.map(() => null));
+    expect(value({ measure: 'elapsed', since: 'partition' })).toBe(30_000);
+  });
+});
+
+describe('measures of consistency', () => {
+  const bounded = runOf(TRAINS, { variant: 'cut', strategy: 'say-how-old' }, 2);
+  const run = at(45, bounded);
+  const value = valueIn(run);
+  const ofKey = run.history.filter((one) => one.op.key === 'expected' && isOk(one));
+  const writes = ofKey.filter(({ op }) => op.f !== 'read');
+  const reads = ofKey.filter(({ op }) => op.f === 'read');
+  /** One client writes this key, so its writes are in order. */
+  const firstMissed = (read: OperationRecord) =>
+    writes.find(({ id, finishedAt }) => id > read.seen!.id && finishedAt < read.invokedAt);
+  const stale = reads.filter(firstMissed);
+
+  test('stale reads, their staleness, and the age that replies reported', () => {
+    const behind = stale.map((read) => read.invokedAt - firstMissed(read)!.finishedAt);
+    expectCount(run, { measure: 'staleReads' }, stale);
+    expect(value({ measure: 'staleness' })).toBe(Math.max(...behind) / 1000);
+    expect(value({ measure: 'age' })).toBe(Math.max(...reads.map((r) => r.reply!.age!)) / 1000);
+  });
+
+  test('a reply that understates its age is a violation', () => {
+    expect(value({ measure: 'ageViolations' })).toBe(0);
+    const history = run.history.map((one) => ({ ...one, reply: { ...one.reply, age: 0 } }));
+    const lying = Object.create(run, { history: { value: history } }) as Simulation;
+    expectCount(lying, { measure: 'ageViolations' }, stale);
+  });
+
+  test('the earlier of two concurrent writes is lost, and every replica holds the later', () => {
+    const [four] = run.history.filter(({ op }) => op.key === 'platform');
+    expectCount(run, { measure: 'lostWrites', key: 'platform' }, [four!]);
+    const holding = (platform: number, of: Simulation) =>
+      valueIn(of)({ measure: 'replicas', key: 'platform', holding: platform });
+    const inCut = at(35, bounded);
+    expect([holding(4, inCut), holding(6, inCut), holding(6, run)]).toEqual([3, 2, 5]);
+    expect(valueIn(inCut)({ measure: 'convergenceTime', since: 'heal' })).toBeNull();
+  });
+
+  test('replicas differ until the convergence time, and agree then', () => {
+    const moment = 40 * SECOND + value({ measure: 'convergenceTime', since: 'heal' })! * 1000;
+    const versions = (time: number) => {
+      const then = at(time / SECOND, bounded);
+      const held = (slot: number) => ['expected', 'platform'].map((k) => then.held(slot, k)!.id);
+      return new Set(then.replicas.map(({ slot }) => held(slot).join())).size;
+    };
+    expect(versions(moment - 2)).toBeGreaterThan(1);
+    expect(versions(moment + 1)).toBe(1);
+  });
+
+  test('a strategy measures the same seed and moment in another run, and changes nothing', () => {
+    const hash = run.traceHash();
+    const other = at(45, runOf(TRAINS, { variant: 'cut', strategy: 'wait' }, 2));
+    const refused = other.history.filter(({ outcome }) => /failed|unknown/.test(outcome ?? ''));
+    expectCount(run, { measure: 'unanswered', strategy: 'wait' }, refused);
+    expect(value({ measure: 'lostWrites', strategy: 'wait' })).toBe(0);
+    expect(run.traceHash()).toBe(hash);
+    expect(() => value({ measure: 'ok', strategy: 'pray' })).toThrow('unknown-reference');
+  });
+});
+
+describe('measures of replicas', () => {
+  test('a counter is stored whole in all replicas together, and in part in each', () => {
+    const run = at(14, runOf(MERGING, { variant: 'seats' }, 1));
+    const sold = run.history.filter(({ invokedAt }) => invokedAt < run.now - 1000);
+    const inDelhi = sold.filter(({ replica }) => replica === 1);
+    const taken = (all: readonly OperationRecord[]) => all.filter(isOk).length;
+    expect(valueIn(run)({ measure: 'stored' })).toBe(90 - taken(sold));
+    expect(valueIn(run)({ measure: 'stored', host: 'delhi-1' })).toBe(90 - taken(inDelhi));
+  });
+
+  test('three cities that change a list in a partition leave three siblings', () => {
+    const run = runOf(MERGING, { variant: 'list', strategy: 'decided-by-hand' }, 1);
+    const siblings = (time: number) => valueIn(at(time, run))({ measure: 'siblings', key: 'list' });
+    expect([siblings(30), siblings(44)]).toEqual([1, 3]);
+    const early = valueIn(at(5, run));
+    expect(early({ measure: 'replicas', key: 'page', holding: ['Diwali: '] })).toBe(3);
+    expect(early({ measure: 'replicas', key: 'page', holding: ['Holi'] })).toBe(0);
+  });
+});
+
+describe('measures of flows', () => {
+  /** Meera pays Divya ₹300 at 3 s, while Divya's bank is cut off or unheard until 25 s. */
+  function payment(strategy?: string): Run {
+    const run = runOf(UPI, { variant: 'cut', ...(strategy && { strategy }) }, 1);
+    const heal = { kind: 'heal' as const, at: 25 * SECOND, fibres: ['bank-bengaluru-line'] };
+    return { ...run, interventions: [heal] };
+  }
+
+  test('a payment is in progress and pending during the cut, and paid after it', () => {
+    const [during, after] = [at(24, payment()), at(60, payment())];
+    const readings: Reading[] = [
+      { measure: 'inProgress' },
+      { measure: 'pending' },
+      { measure: 'requests', stage: 'paid' },
+      { measure: 'requests', calls: ['take'], payee: 'bank-bengaluru:*' },
+      { measure: 'requests', calls: ['take', 'give'] },
+      { measure: 'requests', payee: 'bank-mumbai:*' },
+      { measure: 'moneyCreated' },
+    ];
+    expect(readings.map(valueIn(during))).toEqual([1, 1, 0, 1, 0, 0, 0]);
+    expect(readings.map(valueIn(after))).toEqual([0, 0, 1, 1, 1, 0, 0]);
+    expect(valueIn(during)({ measure: 'completionTime', since: 'partition' })).toBeNull();
+    const end = 25 + valueIn(after)({ measure: 'completionTime', since: 'heal' })! / 1000;
+    const balance = (time: number) =>
+      valueIn(at(time, payment()))({ measure: 'stored', service: 'bank-bengaluru' });
+    expect([balance(end - 0.2), balance(end)]).toEqual([5000, 5300]);
+  });
+
+  test('under two-phase commit only the bank that was reached is prepared', () => {
+    const value = valueIn(at(5, payment('two-phase')));
+    const prepared = (participant: string) => value({ measure: 'prepared', participant });
+    expect(['bank-mumbai', 'bank-bengaluru'].map(prepared)).toEqual([1, 0]);
+  });
+
+  test('a refund on a timeout creates the money by which the balances have grown', () => {
+    const [block] = UPI_EVENING.variants['answers-lost']!.timeline!;
+    const [paying] = UPI.variants['failover']!.timeline!;
+    const run = runOf(UPI, { strategy: 'hasty' }, 1);
+    const value = valueIn(at(20, { ...run, interventions: [{ ...block!, at: SECOND }, paying!] }));
+    expect(value({ measure: 'stored', service: 'bank-*' })).toBe(15_300);
+    expect(value({ measure: 'moneyCreated' })).toBe(300);
+  });
+});
+
+describe('measures of the reconciliation', () => {
+  const of = (run: Simulation, key: string) => run.history.filter(({ op }) => op.key === key);
+
+  test('two payments of 200 from 300 are an overdraft of 100; an offline sale is declined later', () => {
+    const run = at(70, runOf(PAYTM, {}, 1));
+    const value = valueIn(run);
+    const overdraft = { measure: 'discrepancyAmount', kind: 'overdraft', key: 'wallet' } as const;
+    expect(evaluate(overdraft, run)).toEqual({ value: 100, operations: idsOf(of(run, 'wallet')) });
+    expect([99, 100].map((above) => value({ ...overdraft, above }))).toEqual([100, 0]);
+    expect(value({ measure: 'covered', key: 'wallet' })).toBe(300);
+    const [online, offline] = of(run, 'cards:family');
+    expectCount(run, { measure: 'requests', key: 'cards:family', offline: true }, [offline!]);
+    expectCount(run, { measure: 'discrepancies', kind: 'declined', key: 'cards:f*' }, [offline!]);
+    expectCount(run, { measure: 'posted', key: 'cards:family' }, [online!]);
+  });
+
+  test('under last write wins, the lost rupees are those paid and never debited', () => {
+    const run = at(70, runOf(PAYTM, { variant: 'wallet', strategy: 'later-wins' }, 1));
+    const debited = Object.entries(run.scenario.services['wallet']!.initial).reduce(
+      (sum, [key, first]) => sum + first - run.held(0, key)!.data!,
+      0,
+    );
+    const lost = evaluate({ measure: 'discrepancyAmount', kind: 'lost' }, run);
+    expect(lost.value).toBe(total(run.history.filter(isOk)) - debited);
+    expect(total(lost.operations.map((id) => run.operation(id)!))).toBe(lost.value);
+  });
+});
+
+test('a run has the checkers only if a reading needs them, and is the same run without', () => {
+  const availability = { measure: 'availability' } as const;
+  const bare = simulationFor(island, [availability, { measure: 'staleReads' }]);
+  const observed = simulationFor(island, [
+    { op: 'plus', of: [availability, { measure: 'lostWrites' }] },
+  ]);
+  for (const run of [bare, observed]) run.runUntil(20 * SECOND);
+  expect(() => bare.measures()).toThrow('without measures');
+  expect(observed.measures().operations.invoked).toBe(bare.history.length);
+  expect(bare.history).toEqual(observed.history);
+  expect(bare.traceHash()).toBe(observed.traceHash());
+});
