@@ -65,13 +65,11 @@ export class Inspection {
 
   findings(simulation: Simulation, measures: Measures): Findings {
     const { posted: _, change: __, ...money } = this.audit?.money() ?? {};
-    const [skipped, fullKeys] = [skippedOf(simulation), fullKeysOf(simulation)];
     return {
       invariants: invariantsOf(simulation, measures, this.audit),
       reasons: reasonsOf(simulation),
       ...('made' in money && { money }),
-      ...(skipped.length > 0 && { skipped }),
-      ...(fullKeys.length > 0 && { fullKeys }),
+      ...undoneIn(simulation),
       ...(isAsShipped(simulation.run) && { notAsShipped: notReproduced(simulation) }),
     };
   }
@@ -92,6 +90,13 @@ export class Inspection {
       ...(all.length > 1 ? all.flatMap((one) => named(`${one.service}.`, [one])) : []),
     ]);
   }
+}
+
+export type Undone = Pick<Findings, 'skipped' | 'fullKeys'>;
+
+export function undoneIn(simulation: Simulation): Undone {
+  const [skipped, fullKeys] = [skippedOf(simulation), fullKeysOf(simulation)];
+  return { ...(skipped.length > 0 && { skipped }), ...(fullKeys.length > 0 && { fullKeys }) };
 }
 
 function reasonsOf({ history }: Simulation): Findings['reasons'] {

@@ -5,9 +5,12 @@
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { Worker, isMainThread, parentPort, workerData } from 'node:worker_threads';
-import { isAsShipped, latencies } from '../engine/index.ts';
+import { isAsShipped, latencies, modeOf } from '../engine/index.ts';
 import type { Micros, Mode, Run } from '../engine/index.ts';
-import type { Findings } from './findings.ts';
+import { simulationFor, valuesOf } from '../engine/internal.ts';
+import type { Readings } from '../engine/internal.ts';
+import { undoneIn } from './findings.ts';
+import type { Undone } from './findings.ts';
 import { simulateRun } from './report.ts';
 import { numericLeaves, summarise } from './statistics.ts';
 import type { Summary } from './statistics.ts';
@@ -21,8 +24,6 @@ export interface Many {
   /** As in a single run's report. */
   readonly asShipped?: true;
 }
-
-type Undone = Pick<Findings, 'skipped' | 'fullKeys'>;
 
 /** What the first of so many runs left undone. */
 export interface Remark extends Undone {
@@ -41,11 +42,18 @@ interface Result {
   readonly undone: Undone;
 }
 
+/** What each run of a batch is asked. */
+export interface Question {
+  readonly until: Micros;
+  readonly readings: Readings;
+  /** No report is made, and no observer runs that the readings do not need. */
+  readonly readingsOnly: boolean;
+}
+
 /** A worker's share: run `first`, `first + step`, ... below `runs`. */
-interface Share {
+interface Share extends Question {
   readonly kind: 'cap-local-share';
   readonly run: Run;
-  readonly until: Micros | null;
   readonly runs: number;
   readonly first: number;
   readonly step: number;
@@ -53,13 +61,13 @@ interface Share {
 
 export async function simulateMany(
   run: Run,
-  until: Micros | null,
+  question: Question,
   runs: number,
 ): Promise<{ readonly many: Many; readonly remarks: readonly Remark[] }> {
   const step = Math.min(availableParallelism(), runs);
   const progress = new Progress(runs);
   const shares = Array.from({ length: step }, (_, first) =>
-    runShare({ kind: 'cap-local-share', run, until, runs, first, step }, progress),
+    runShare({ kind: 'cap-local-share', run, ...question, runs, first, step }, progress),
   );
   const results = (await Promise.all(shares)).flat().sort((a, b) => a.index - b.index);
   progress.end();
@@ -88,15 +96,24 @@ function runShare(share: Share, progress: Progress): Promise<Result[]> {
   });
 }
 
+function simulated(run: Run, { until, readings, readingsOnly }: Question) {
+  if (!readingsOnly) return simulateRun(run, until, null, readings);
+  const simulation = simulationFor(run, Object.values(readings), until);
+  simulation.runUntil(until);
+  return {
+    simulation,
+    report: { ...undoneIn(simulation), readings: valuesOf(readings, simulation) },
+  };
+}
+
 function oneOf(share: Share, index: number): Result {
-  const run = { ...share.run, seed: share.run.seed + index };
-  const { simulation, report } = simulateRun(run, share.until);
+  const { simulation, report } = simulated({ ...share.run, seed: share.run.seed + index }, share);
   const { read, write } = latencies(simulation.history);
   const { skipped, fullKeys } = report;
   return {
     index,
-    scenario: report.scenario,
-    mode: report.mode,
+    scenario: simulation.scenario.name,
+    mode: modeOf(simulation.scenario),
     // A reason that a run does not have would be missing from its mean, and not 0.
     leaves: [...numericLeaves({ ...report, reasons: {} })],
     undone: { ...(skipped && { skipped }), ...(fullKeys && { fullKeys }) },

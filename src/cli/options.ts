@@ -21,6 +21,8 @@ export interface SimulateOptions {
   readonly seed: number | null;
   readonly until: Micros | null;
   readonly runs: number | null;
+  /** A batch that measures these and nothing else; null: everything. */
+  readonly readings: readonly string[] | null;
   readonly history: string | null;
   /** In EDN, payments as updates, which only our own `check` knows. */
   readonly updates: boolean;
@@ -36,7 +38,7 @@ export interface SimulateOptions {
 
 export const simulateUsage = (invocation: Invocation): string =>
   `${invocation('simulate')} <name | file.json | link> [--mode cp|ap|tunable] [--strategy NAME] [--as-shipped] [--set path=value]... ` +
-  '[--seed N] [--until 60s] [--runs N] [--history out.jsonl|out.edn] [--updates] [--trace out.json] [--print-scenario] [--list] [--json] [--lang en|hi-Latn|hi] [--help]';
+  '[--seed N] [--until 60s] [--runs N] [--readings NAME,...] [--history out.jsonl|out.edn] [--updates] [--trace out.json] [--print-scenario] [--list] [--json] [--lang en|hi-Latn|hi] [--help]';
 
 const RUNS_MAX = 100_000;
 const UNTIL_MAX: Micros = 86_400_000_000;
@@ -58,12 +60,16 @@ export function simulateOptions(argv: readonly string[], invocation = NPM_RUN): 
   if (what === null && !values.list && !values.help) {
     throw new UsageError(usage.whatToSimulate({ usage: simulateUsage(invocation) }));
   }
-  const runs = values.runs === undefined ? null : whole(words, '--runs', values.runs, 1, RUNS_MAX);
+  const readings = values.readings?.flatMap((list) => list.trim().split(/\s*,\s*/)) ?? null;
+  const asked = values.runs ?? (readings ? '1' : null);
+  const runs = asked === null ? null : whole(words, '--runs', asked, 1, RUNS_MAX);
   if (runs !== null && (values.history ?? values.trace) !== undefined) {
     throw new UsageError(usage.recordsOneRun);
   }
   const printScenario = values['print-scenario'] ?? false;
-  const idle = (['runs', 'until', 'history', 'trace'] as const).find((name) => name in values);
+  const idle = (['runs', 'readings', 'until', 'history', 'trace'] as const).find(
+    (name) => name in values,
+  );
   if (printScenario && idle) throw new UsageError(usage.printsOnly({ option: `--${idle}` }));
   return {
     what,
@@ -77,6 +83,7 @@ export function simulateOptions(argv: readonly string[], invocation = NPM_RUN): 
         : whole(words, '--seed', values.seed, 0, Number.MAX_SAFE_INTEGER),
     until: values.until === undefined ? null : until(words, values.until),
     runs,
+    readings,
     history: values.history ?? null,
     updates: values.updates === true,
     trace: values.trace ?? null,
@@ -101,6 +108,7 @@ function parsed(argv: readonly string[], words: CliWords) {
         seed: { type: 'string' },
         until: { type: 'string' },
         runs: { type: 'string' },
+        readings: { type: 'string', multiple: true },
         history: { type: 'string' },
         updates: { type: 'boolean' },
         trace: { type: 'string' },

@@ -25,6 +25,8 @@ import type {
   Simulation,
   Verdict,
 } from '../engine/index.ts';
+import { valuesOf } from '../engine/internal.ts';
+import type { Readings } from '../engine/internal.ts';
 import type { ChromeTrace } from '../records/chrome-trace.ts';
 import { encodeLink } from '../share/link.ts';
 import { Inspection } from './findings.ts';
@@ -78,6 +80,8 @@ export interface Report extends Findings {
   readonly latencyMs: { readonly read: Percentiles; readonly write: Percentiles };
   readonly messages: { readonly sent: number; readonly delivered: number; readonly lost: number };
   readonly metrics: Readonly<Record<string, number>>;
+  /** By name; null where there is nothing to measure. */
+  readonly readings: Readonly<Record<string, number | null>>;
   /** The bare fragment; null when the scenario is too large for a link. */
   readonly link: string | null;
   /** Only of a run with the originals' defaults: its own numbers that stood in their place, by path. */
@@ -111,6 +115,7 @@ export function simulateRun(
   run: Run,
   until: Micros | null,
   trace: ChromeTrace | null = null,
+  readings: Readings = {},
 ): { readonly simulation: Simulation; readonly report: Report } {
   const startedAt = performance.now();
   const inspection = new Inspection();
@@ -125,7 +130,7 @@ export function simulateRun(
   if (trace) trace.record(simulation, end);
   else simulation.runUntil(end);
   const wallMs = performance.now() - startedAt;
-  return { simulation, report: reportOf(simulation, inspection, end, wallMs) };
+  return { simulation, report: reportOf(simulation, inspection, end, wallMs, readings) };
 }
 
 function reportOf(
@@ -133,6 +138,7 @@ function reportOf(
   inspection: Inspection,
   end: Micros,
   wallMs: number,
+  readings: Readings,
 ): Report {
   const { run, scenario } = simulation;
   const measures = simulation.measures();
@@ -152,6 +158,7 @@ function reportOf(
     messages: simulation.messages,
     ...inspection.findings(simulation, measures),
     metrics: { ...metricsOf(simulation, measures), ...inspection.metrics(simulation) },
+    readings: valuesOf(readings, simulation),
     link: linkOf(simulation, measures, end),
     ...(isAsShipped(run) && {
       asShipped: true,

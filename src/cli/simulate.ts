@@ -9,12 +9,14 @@ import {
   withPlainTimes,
 } from '../engine/index.ts';
 import type { Micros, Run } from '../engine/index.ts';
+import { namedReadings } from '../engine/internal.ts';
+import type { Readings } from '../engine/internal.ts';
 import { ChromeTrace } from '../records/chrome-trace.ts';
 import { runText } from '../records/run-histories.ts';
 import { CLI_WORDS } from '../words/cli/index.ts';
 import type { CliWords } from '../words/cli/index.ts';
 import { findingWarnings } from './findings-text.ts';
-import { simulateOptions, simulateUsage } from './options.ts';
+import { choice, simulateOptions, simulateUsage } from './options.ts';
 import type { SimulateOptions } from './options.ts';
 import { simulateMany } from './many.ts';
 import { scenarioText } from './print-scenario.ts';
@@ -36,18 +38,25 @@ export async function simulate(
   if (options.help) return `${simulateUsage(invocation)}\n`;
   const cli = CLI_WORDS[options.language];
   if (options.what === null) return options.json ? json(BUILT_IN.map(listed)) : listText(cli);
-  const { run, end, warnings } = chosenRun(options.what, options, cli);
+  const chosen = chosenRun(options.what, options, cli);
+  const { run, end, readings, warnings } = chosen;
   if (options.printScenario) return printed(scenarioText(run), warnings, [], cli);
   if (options.runs !== null) {
-    const { many, remarks } = await simulateMany(run, end, options.runs);
+    const question = { until: end, readings, readingsOnly: options.readings !== null };
+    const { many, remarks } = await simulateMany(run, question, options.runs);
     const ofRuns = remarks.flatMap(({ seed, runs, ...found }) =>
       findingWarnings(found, cli).map((text) =>
         cli.findings.inRuns({ runs: String(runs), seed: String(seed), text }),
       ),
     );
-    return printed(options.json ? many : manyText(many, cli), warnings, ofRuns, cli);
+    return printed(
+      options.json ? many : manyText(many, cli, options.readings && Object.keys(readings)),
+      warnings,
+      ofRuns,
+      cli,
+    );
   }
-  const report = simulateOne(run, end, options, cli);
+  const report = simulateOne(chosen, options, cli);
   const result = options.json ? report : reportText(report, cli);
   return printed(result, warnings, findingWarnings(report, cli), cli);
 }
@@ -85,6 +94,7 @@ function listed(scenario: (typeof BUILT_IN)[number]): object {
 interface Chosen {
   readonly run: Run;
   readonly end: Micros;
+  readonly readings: Readings;
   readonly warnings: readonly Warning[];
 }
 
@@ -114,12 +124,20 @@ function chosenRun(what: string, options: SimulateOptions, words: CliWords): Cho
   // What somebody saved goes on behind the story: up to there it is to be seen.
   const end = options.until ?? Math.max(scenario.value.duration, source.saved);
   const warnings = warningsOf(run, scenario.value, end, options, source, words);
-  return { run, end, warnings };
+  const all = namedReadings(scenario.value.name);
+  const known = Object.keys(all);
+  const names = options.readings?.map((name) => choice(words, '--readings', name, known)) ?? known;
+  const readings = Object.fromEntries(names.map((name) => [name, all[name]!]));
+  return { run, end, readings, warnings };
 }
 
-function simulateOne(run: Run, end: Micros, options: SimulateOptions, words: CliWords): Report {
+function simulateOne(
+  { run, end, readings }: Chosen,
+  options: SimulateOptions,
+  words: CliWords,
+): Report {
   const trace = options.trace === null ? null : new ChromeTrace();
-  const { simulation, report } = simulateRun(run, end, trace);
+  const { simulation, report } = simulateRun(run, end, trace, readings);
   if (options.history !== null) {
     const format = options.history.endsWith('.edn') ? 'edn' : 'jsonl';
     write(words, '--history', options.history, runText(simulation, format, options.updates));

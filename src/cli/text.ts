@@ -163,14 +163,21 @@ const SHOWN = [
   'wallMs',
 ];
 
-export function manyText(many: Many, words: CliWords): string {
-  const rows = SHOWN.flatMap((name): [string, string][] => {
-    const summary = many.metrics[name];
-    if (summary === undefined) return [];
-    const { mean, min, p50, max } = summary;
-    const text = [mean, min, p50, max].map((value) => value.toFixed(3).padStart(12)).join('');
-    return [[name, text]];
-  });
+/** `readings`: the names of those that are shown in place of the usual rows. */
+export function manyText(
+  many: Many,
+  words: CliWords,
+  readings: readonly string[] | null = null,
+): string {
+  const rows = (readings?.map((name) => `readings.${name}`) ?? SHOWN).flatMap(
+    (name): [string, string][] => {
+      const summary = many.metrics[name];
+      if (summary === undefined) return readings ? [[name, '-'.padStart(12)]] : [];
+      const { mean, min, p50, max } = summary;
+      const text = [mean, min, p50, max].map((value) => value.toFixed(3).padStart(12)).join('');
+      return [[name, text]];
+    },
+  );
   const head = ['mean', 'min', 'p50', 'max'].map((name) => name.padStart(12)).join('');
   const title = words.report.runs({ ...many, runs: count(many.runs) });
   return lines([[title, ''], ['', head], ...rows]);

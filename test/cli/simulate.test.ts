@@ -75,6 +75,7 @@ describe('one run', () => {
       'invariants',
       'reasons',
       'metrics',
+      'readings',
       'link',
       'warnings',
     ]);
@@ -324,3 +325,41 @@ test('two that start at once on a fresh clone both work', async () => {
   expect(cached.filter((name) => name.endsWith('.mjs'))).toHaveLength(1);
   expect(cached.filter((name) => name.startsWith('build-'))).toEqual([]);
 }, 60_000);
+
+describe('readings', () => {
+  test('a report has the common ones and those of its system, by name', async () => {
+    const { readings, availability, latencyMs, consistency } = await printed<Report>(
+      'simulate',
+      'trains',
+      '--strategy',
+      'guess',
+    );
+    expect(readings).toMatchObject({
+      availability: availability.overall,
+      p50: latencyMs.read.p50,
+      'stale-reads': consistency.staleReads,
+      'north-availability': null,
+    });
+  });
+
+  test('a batch that asks for some has only those, with the values of a full batch', async () => {
+    const batch = [...CUT, '--runs', '2', '--until', '15s'];
+    const full = await printed<Many>(...batch);
+    const few = await printed<Many>(...batch, '--readings', 'Availability, p99');
+    expect(few).toEqual({
+      ...full,
+      metrics: {
+        'readings.availability': full.metrics['availability.overall'],
+        'readings.p99': full.metrics['readings.p99'],
+      },
+    });
+  });
+
+  test('an unknown one is refused with those there are', async () => {
+    const { code, stderr } = await command([...CUT, '--readings', 'speed']);
+    expect([code, stderr]).toEqual([
+      2,
+      '--readings is one of availability, p50, p99, not "speed".\n',
+    ]);
+  });
+});

@@ -3,6 +3,7 @@ import { parseArgs } from 'node:util';
 import { CLI_WORDS } from '../../words/cli/index.ts';
 import { optionError } from '../options.ts';
 import { UsageError } from '../usage.ts';
+import { batchSpeed } from './batch.ts';
 import { offlineCost } from './checks.ts';
 import { browserRate } from './browser.ts';
 import {
@@ -43,6 +44,7 @@ const MEASURES: Partial<Record<RowName, (root: string) => Row | Promise<Row>>> =
   P15: listsCost,
   P16: pageMemory,
   P18: checkGrowth,
+  P19: batchSpeed,
 };
 const NAMES = Object.keys(GOALS) as RowName[];
 

@@ -51,6 +51,13 @@ export const GOALS = {
   P15: goal('100,000 transactions on lists, from the file to the verdict', 's', 10, 2, 'less'),
   P16: goal('the page after ten minutes of heavy traffic on india', 'MB', 300, 150, 'less'),
   P18: goal('check of ten times the events, the worst model', 'times the cost', 15, 11, 'less'),
+  P19: goal(
+    'a batch that asks only for availability and latency',
+    'times as fast as the baseline',
+    1.5,
+    3,
+    'more',
+  ),
 } as const;
 
 export type RowName = keyof typeof GOALS;
@@ -119,11 +126,13 @@ export function median(values: readonly number[]): number {
   return sorted.length % 2 === 1 ? sorted[middle]! : (sorted[middle - 1]! + sorted[middle]!) / 2;
 }
 
-/** Wall milliseconds of one call. */
-export function timed(work: () => void): number {
-  const startedAt = performance.now();
+const wallMs = (): number => performance.now();
+
+/** Milliseconds of one call, by default on the wall clock. */
+export function timed(work: () => void, clock = wallMs): number {
+  const startedAt = clock();
   work();
-  return performance.now() - startedAt;
+  return clock() - startedAt;
 }
 
 /** Rounds without news after which the compiler is taken to be done, and the most it is given. */
@@ -157,11 +166,12 @@ export function warmUp(contestants: readonly (() => void)[]): number {
 export function interleaved(
   contestants: readonly (() => void)[],
   rounds: number,
+  clock = wallMs,
 ): readonly number[] {
   const times = contestants.map((): number[] => []);
   for (let round = 0; round <= rounds; round++) {
     contestants.forEach((work, index) => {
-      const spent = timed(work);
+      const spent = timed(work, clock);
       if (round > 0) times[index]!.push(spent);
     });
   }
