@@ -9,7 +9,7 @@ import {
   withPlainTimes,
 } from '../engine/index.ts';
 import type { Micros, Run } from '../engine/index.ts';
-import { namedReadings } from '../engine/internal.ts';
+import { COMMON_READINGS, namedReadings } from '../engine/internal.ts';
 import type { Readings } from '../engine/internal.ts';
 import { ChromeTrace } from '../records/chrome-trace.ts';
 import { runText } from '../records/run-histories.ts';
@@ -124,7 +124,9 @@ function chosenRun(what: string, options: SimulateOptions, words: CliWords): Cho
   // What somebody saved goes on behind the story: up to there it is to be seen.
   const end = options.until ?? Math.max(scenario.value.duration, source.saved);
   const warnings = warningsOf(run, scenario.value, end, options, source, words);
-  const all = namedReadings(scenario.value.name);
+  const all = source.system
+    ? { ...COMMON_READINGS, ...source.system.readings }
+    : namedReadings(scenario.value.name);
   const known = Object.keys(all);
   const names = options.readings?.map((name) => choice(words, '--readings', name, known)) ?? known;
   const readings = Object.fromEntries(names.map((name) => [name, all[name]!]));

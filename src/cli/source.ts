@@ -1,9 +1,13 @@
-/** What the first argument names: a built-in scenario, a link, a scenario file or a saved run. */
+/** What the first argument names: a built-in scenario, a link, a scenario file, a saved run or a system's file. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { builtIn, builtInName, ENGINE_REVISION, resolveScenario } from '../engine/index.ts';
-import type { Micros, Run } from '../engine/index.ts';
+import type { Micros, Problem, Run } from '../engine/index.ts';
+import { isSystem } from '../engine/internal.ts';
+import type { SystemRecord } from '../engine/internal.ts';
 import { decoded } from '../files/decode.ts';
 import { BYTES_MAX, TOO_LONG, lineOfField, readRunFile } from '../files/run-file.ts';
+import type { RunFile } from '../files/run-file.ts';
+import { readSystemFile } from '../files/system-file.ts';
 import { doubtsOfText } from '../files/doubts.ts';
 import { decodeLink } from '../share/link.ts';
 import type { CliWords } from '../words/cli/index.ts';
@@ -19,6 +23,8 @@ export interface Warning {
 
 export interface Source {
   readonly run: Run;
+  /** Of a system's file; the run is that of its scenario. */
+  readonly system?: SystemRecord;
   /** Of the text itself. */
   readonly warnings: readonly Warning[];
   /** The moment at which it was saved; 0 = it is a beginning. */
@@ -67,21 +73,48 @@ function shortened(link: string): string {
 /** Problems that are told one by one: whoever mends a file wants the next one, too. */
 const MOST_PROBLEMS = 5;
 
+const placeOf = (path: string, words: CliWords, parameters: Problem['parameters']): string =>
+  [path, ...placeIn(words, parameters)].join(', ');
+
+function refusal(path: string, words: CliWords, problems: readonly Problem[]): UsageError {
+  const lines = problems
+    .slice(0, MOST_PROBLEMS)
+    .map((one) => `${placeOf(path, words, one.parameters)}: ${problemLine(words, one)}`);
+  const more = problems.length - lines.length;
+  if (more > 0) lines.push(words.warnings.more({ n: String(more) }));
+  const [first = '', ...others] = lines;
+  return new UsageError(first, others);
+}
+
 function fileRun(path: string, words: CliWords): Source {
-  const place = (parameters: Readonly<Record<string, string | number>>): string =>
-    [path, ...placeIn(words, parameters)].join(', ');
-  const read = readRunFile(textOf(path, words));
-  if (!read.ok) {
-    const problems = [read.problem, ...(read.others ?? [])];
-    const told = problems
-      .slice(0, MOST_PROBLEMS)
-      .map((problem) => `${place(problem.parameters)}: ${problemLine(words, problem)}`);
-    const more = problems.length - told.length;
-    if (more > 0) told.push(words.warnings.more({ n: String(more) }));
-    const [first = '', ...others] = told;
-    throw new UsageError(first, others);
-  }
-  const { run, playhead, json, migrated } = read.file;
+  const text = textOf(path, words);
+  const read = readRunFile(text);
+  if (read.ok) return sourceOf(path, words, read.file);
+  if (isSystem(read.data)) return systemSource(path, words, text);
+  throw refusal(path, words, [read.problem, ...(read.others ?? [])]);
+}
+
+export function systemSource(
+  path: string,
+  words: CliWords,
+  text = textOf(path, words),
+): Source & { readonly system: SystemRecord } {
+  const read = readSystemFile(text);
+  if (!read.ok) throw refusal(path, words, [read.problem]);
+  const { system, json } = read.value;
+  const run = {
+    scenario: system.scenario,
+    settings: [],
+    seed: 1,
+    interventions: [],
+    engineRevision: ENGINE_REVISION,
+  };
+  return { ...sourceOf(path, words, { run, playhead: null, json }), system };
+}
+
+function sourceOf(path: string, words: CliWords, file: RunFile): Source {
+  const place = (parameters: Problem['parameters']): string => placeOf(path, words, parameters);
+  const { run, playhead, json, migrated } = file;
   return {
     run: { ...run, engineRevision: ENGINE_REVISION },
     saved: playhead ?? lastAnswerOf(run),
@@ -93,7 +126,7 @@ function fileRun(path: string, words: CliWords): Source {
       })),
     ],
     place: (now, field) => {
-      const line = lineOfField(read.file, now, field);
+      const line = lineOfField(file, now, field);
       return line === null ? '' : `${place({ line })}: `;
     },
   };

@@ -1,16 +1,19 @@
 /** `systems`: what each system claims to show, beside what its runs come to. */
+import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { BUILT_IN_SYSTEMS, runName } from '../engine/internal.ts';
 import type { Borne, Claim } from '../engine/index.ts';
+import { systemText } from '../files/system-file.ts';
 import { CLI_WORDS } from '../words/cli/index.ts';
 import type { CliWords } from '../words/cli/index.ts';
 import { choice, languageOf, optionError, whole } from './options.ts';
+import { systemSource } from './source.ts';
 import { claimsOf } from './systems-runs.ts';
 import { NPM_RUN, UsageError } from './usage.ts';
 import type { Finding, Invocation } from './usage.ts';
 
 export const systemsUsage = (invocation: Invocation): string =>
-  `${invocation('systems')} [NAME] [--runs N] [--from SEED] [--json] [--lang en|hi-Latn|hi] [--help]`;
+  `${invocation('systems')} [NAME | file.json] [--runs N] [--from SEED] [--print] [--json] [--lang en|hi-Latn|hi] [--help]`;
 
 const RUNS = 20;
 const RUNS_MAX = 100_000;
@@ -39,14 +42,31 @@ export async function systems(
   const runs = whole(words, '--runs', values.runs ?? String(RUNS), 1, RUNS_MAX);
   const from = whole(words, '--from', values.from ?? '1', 0, Number.MAX_SAFE_INTEGER - runs);
   const names = BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name);
-  const asked = positionals.map((name) => choice(words, 'systems', name, names));
+  const [what] = positionals;
+  const isFile =
+    what !== undefined && !names.includes(what) && (existsSync(what) || /[./\\]/.test(what));
+  const file = isFile ? systemSource(what, words) : null;
+  const asked = file || what === undefined ? null : choice(words, 'systems', what, names);
+  const chosen = file
+    ? [file.system]
+    : BUILT_IN_SYSTEMS.filter(({ scenario }) => asked === null || scenario.name === asked);
+  const warnings = file?.warnings.map(({ place, text }) =>
+    words.warnings.line({ text: place + text }),
+  );
+  const complaint = warnings?.join('\n') || null;
+  if (values.print) {
+    if (what === undefined || (values.runs ?? values.from) !== undefined)
+      throw new UsageError(words.usage.printsSystem);
+    return { text: systemText(chosen[0]!), code: 0, complaint };
+  }
+  if (file?.system.claims.length === 0) throw new UsageError(words.usage.noClaims({ path: what! }));
   const rows: Row[] = [];
-  for (const system of BUILT_IN_SYSTEMS) {
+  for (const system of chosen) {
     const { name } = system.scenario;
-    if (asked.length > 0 && !asked.includes(name)) continue;
     for (const { claim, borne } of await claimsOf(system, from, runs)) {
       const { id, range, mean } = claim;
-      const says = words.claims[name]?.[id] ?? id;
+      // A file's claim may have been changed under its id, so the built-in sentence is not used.
+      const says = file ? `${id} (${claim.reading})` : (words.claims[name]?.[id] ?? id);
       rows.push({
         system: name,
         id,
@@ -63,7 +83,7 @@ export async function systems(
   return {
     text: values.json ? `${JSON.stringify(rows)}\n` : told(rows, words),
     code: rows.every(({ holds }) => holds) ? 0 : 1,
-    complaint: null,
+    complaint,
   };
 }
 
@@ -76,6 +96,7 @@ function parsed(argv: readonly string[], words: CliWords) {
         runs: { type: 'string' },
         from: { type: 'string' },
         lang: { type: 'string' },
+        print: { type: 'boolean' },
         json: { type: 'boolean' },
         help: { type: 'boolean', short: 'h' },
       },
@@ -97,7 +118,8 @@ const PRINTED: Readonly<Record<Claim['unit'], (value: number) => string>> = {
 function told(rows: readonly Row[], { systems: says }: CliWords): string {
   return rows
     .map((row) => {
-      const print = PRINTED[row.unit];
+      const print = (value: number): string =>
+        Number.isNaN(value) ? '-' : PRINTED[row.unit](value);
       const [least, most] = row.range.map(print);
       const measured = says.measured({
         mean: print(row.mean),

@@ -1,7 +1,8 @@
 /** What the page and the command line use beyond index.ts. Unlike that, it may change in any release. */
-export { simulationFor, valuesOf } from './reading/evaluate.ts';
+export { COMMON_READINGS, simulationFor, valuesOf } from './reading/evaluate.ts';
 export type { Readings } from './reading/types.ts';
 export { runName } from './systems/deprecated.ts';
 export { BUILT_IN_SYSTEMS, namedReadings } from './systems/index.ts';
 export { distinct, measureClaims } from './systems/runs.ts';
+export { isSystem, parseSystem, respelledSystem } from './systems/schema.ts';
 export type { Claim, SystemRecord } from './systems/system.ts';

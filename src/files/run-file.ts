@@ -105,7 +105,7 @@ function problemsIn(json: Json): readonly Problem[] {
 }
 
 /** By `$schema` an editor of code finds what to check the file with: to us it says nothing. */
-const withoutSchema = (value: unknown): unknown => without('$schema', value);
+export const withoutSchema = (value: unknown): unknown => without('$schema', value);
 
 function without(name: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null || !Object.hasOwn(value, name)) return value;

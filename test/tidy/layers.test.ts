@@ -90,6 +90,8 @@ const SEES: Readonly<Record<string, readonly string[]>> = {
   ],
   'engine/systems': [
     MODEL,
+    FORMAT,
+    'valibot',
     'engine/reading',
     ...['history', 'measure', 'scenario', 'scenario/library'].map((folder) => `engine/${folder}`),
     ...SHARED,
@@ -108,7 +110,7 @@ const SEES: Readonly<Record<string, readonly string[]>> = {
   words: [],
   'words/inside/en': [],
   records: [DOOR, 'jsonc-parser'],
-  files: [DOOR, 'jsonc-parser'],
+  files: [DOOR, INTERNAL, 'jsonc-parser'],
   'worker/run': [DOOR, INTERNAL, 'files', 'records'],
   'store/run': [DOOR, INTERNAL, 'files', 'share', 'worker/run', 'zustand/vanilla'],
   view: ['atlas', 'd3', 'topojson-client'],

@@ -2,18 +2,22 @@
 import { evaluate, simulationFor } from '../reading/evaluate.ts';
 import { matches } from '../reading/select.ts';
 import { assign } from '../scenario/assign.ts';
+import { expandCrowd } from '../scenario/crowd.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import { STRATEGY } from '../scenario/strategies.ts';
 import { ENGINE_REVISION } from '../scenario/types.ts';
 import type { Run, Scenario, Setting } from '../scenario/types.ts';
 import type { Claim, Poll, Setup, SystemRecord, Variant } from './system.ts';
 
-/** Throws for a setting whose path leads nowhere. */
-export function scenarioUnder(base: Scenario, { only, settings, timeline }: Variant): Scenario {
-  const scenario = settings ? (JSON.parse(JSON.stringify(base)) as Scenario) : base;
+function scenarioUnder(base: Scenario, { only, settings, timeline }: Variant): Scenario {
+  let scenario = settings ? (JSON.parse(JSON.stringify(base)) as Scenario) : base;
   for (const { path, value } of settings ?? []) {
-    const refusal = assign(scenario, path, value as Setting['value']);
-    if (refusal) throw new Error(`${path}: ${refusal.problem.kind}`, { cause: refusal.problem });
+    if (assign(scenario, path, value as Setting['value'])) throw new Error(`no field ${path}`);
+  }
+  if (only) {
+    // A crowd is filtered client by client.
+    const { crowd: _, ...listed } = expandCrowd(scenario);
+    scenario = listed;
   }
   const isKept = ({ service, site }: Scenario['clients'][number]): boolean =>
     matches(only?.service, service) && matches(only?.site, site);
@@ -41,10 +45,13 @@ export const runOf = (system: SystemRecord, setup: Setup, seed: number): Run => 
   engineRevision: ENGINE_REVISION,
 });
 
-/** Runs on until the reading has that value; false: the run ended first. */
+const POLLS_MAX = 10_000;
+
+/** Runs on until the reading has that value; false: the run ended first, or the polls ran out. */
 function reach({ readings }: SystemRecord, run: Simulation, poll: Poll): boolean {
+  const end = Math.min(run.scenario.duration, run.now + POLLS_MAX * poll.every);
   while (evaluate(readings[poll.reading]!, run).value !== poll.equals) {
-    if (run.now >= run.scenario.duration) return false;
+    if (run.now >= end) return false;
     run.runUntil(run.now + poll.every);
   }
   return true;

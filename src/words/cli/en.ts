@@ -8,6 +8,10 @@ export const en = {
     whatToSimulate: (p: { usage: string }) => `What to simulate? ${p.usage}`,
     recordsOneRun: '--history and --trace record one run: leave out --runs.',
     printsOnly: (p: { option: string }) => `--print-scenario runs nothing: leave out ${p.option}.`,
+    printsSystem:
+      '--print takes one system, and runs nothing: name it, and leave out --runs and --from.',
+    noClaims: (p: { path: string }) =>
+      `${p.path} has no claims to measure; simulate --json prints its readings.`,
     unknownOption: (p: { option: string }) => `Unknown option "${p.option}".`,
     wantsValue: (p: { option: string }) => `${p.option} needs a value.`,
     wantsNoValue: (p: { option: string }) => `${p.option} takes no value.`,

@@ -9,6 +9,10 @@ export const hiLatn: CliMessages = {
     whatToSimulate: (p) => `Kya simulate karna hai? ${p.usage}`,
     recordsOneRun: '--history aur --trace ek hi run record karte hain: --runs hata dijiye.',
     printsOnly: (p) => `--print-scenario se kuch chalta nahi hai: ${p.option} hata dijiye.`,
+    printsSystem:
+      '--print ek system print karta hai, kuch chalata nahi: system ka naam dijiye, aur --runs ya --from mat lagaiye.',
+    noClaims: (p) =>
+      `${p.path} mein jaanchne ke liye koi claim nahi hai; iski readings simulate --json se milengi.`,
     unknownOption: (p) => `"${p.option}" naam ka koi option nahi hai.`,
     wantsValue: (p) => `${p.option} ke saath value bhi dijiye.`,
     wantsNoValue: (p) => `${p.option} koi value nahi leta.`,

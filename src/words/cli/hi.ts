@@ -9,6 +9,10 @@ export const hi: CliMessages = {
     whatToSimulate: (p) => `क्या सिमुलेट करना है? ${p.usage}`,
     recordsOneRun: '--history और --trace एक ही रन रिकॉर्ड करते हैं: --runs हटा दीजिए।',
     printsOnly: (p) => `--print-scenario से कुछ चलता नहीं है: ${p.option} हटा दीजिए।`,
+    printsSystem:
+      '--print एक सिस्टम प्रिंट करता है, कुछ चलाता नहीं: सिस्टम का नाम दीजिए, और --runs या --from मत लगाइए।',
+    noClaims: (p) =>
+      `${p.path} में जाँचने के लिए कोई claim नहीं है; इसकी readings simulate --json से मिलेंगी।`,
     unknownOption: (p) => `"${p.option}" नाम का कोई ऑप्शन नहीं है।`,
     wantsValue: (p) => `${p.option} के साथ वैल्यू भी दीजिए।`,
     wantsNoValue: (p) => `${p.option} कोई वैल्यू नहीं लेता।`,

@@ -1,0 +1,141 @@
+/** The shape of a reading in a file, and whether what it names exists. */
+import * as v from 'valibot';
+import { unknown } from '../format/checks.ts';
+import type { Refused } from '../format/checks.ts';
+import { integer, list, micros, number, text, word } from '../format/fields.ts';
+import { LIMITS } from '../format/limits.ts';
+import { isFields } from '../format/spelling.ts';
+import type { Why } from '../model.ts';
+import type { Scenario } from '../scenario/types.ts';
+import { matches } from './select.ts';
+import { OPERATION_MEASURES } from './types.ts';
+import type { Measure, Reading, Readings } from './types.ts';
+
+/** Measures in one reading. */
+export const MEASURES_MAX = 32;
+
+const REASONS: readonly Why[] = [
+  'no-leader',
+  'stepped-down',
+  'no-quorum',
+  'too-old',
+  'timed-out',
+  'overload',
+  'mismatch',
+  'insufficient',
+  'partition-limit',
+  'share-limit',
+  'size-limit',
+  'returned',
+  'unsupported',
+  'switched',
+  'breaker-open',
+  'replica-down',
+];
+
+const optional = v.exactOptional;
+const time = micros(0, LIMITS.duration);
+const moment = v.union([v.picklist(['partition', 'heal', 'crash']), time], 'time');
+const amount = integer(-LIMITS.money, LIMITS.money);
+export const names = optional(
+  v.lazy((data) => (Array.isArray(data) ? list(text, LIMITS.clients, 1) : text)),
+);
+
+const keys = { service: names, key: names };
+const replicas = { ...keys, host: names };
+const filter = {
+  ...replicas,
+  site: names,
+  client: names,
+  payee: names,
+  operation: optional(v.picklist(['read', 'write'])),
+  outcome: optional(v.picklist(['ok', 'declined', 'failed', 'unknown'])),
+  reason: optional(v.picklist(REASONS)),
+  from: optional(moment),
+  to: optional(moment),
+  within: optional(time),
+  above: optional(amount),
+  stage: names,
+  calls: optional(list(word, LIMITS.settings, 1)),
+  offline: optional(v.boolean()),
+};
+const kind = optional(
+  v.picklist(['overdraft', 'lost', 'declined', 'unposted', 'unacknowledged', 'late']),
+);
+
+/** A reading with these further fields. */
+function readingWith(more: v.ObjectEntries) {
+  const taking = (measures: readonly Measure[], entries: v.ObjectEntries) =>
+    measures.map((measure) =>
+      v.strictObject({
+        measure: v.literal(measure),
+        strategy: optional(word),
+        ...entries,
+        ...more,
+      }),
+    );
+  const measurement = v.variant('measure', [
+    ...taking(OPERATION_MEASURES, filter),
+    ...taking(['latency'], { ...filter, percentile: number(0, 100) }),
+    ...taking(['prepared'], { ...filter, participant: names }),
+    ...taking(['completionTime'], { ...filter, since: moment }),
+    ...taking(['stored', 'siblings'], replicas),
+    ...taking(['replicas'], { ...replicas, holding: v.union([amount, list(text, LIMITS.keys)]) }),
+    ...taking(['discrepancies', 'discrepancyAmount'], { ...keys, kind, above: optional(amount) }),
+    ...taking(['covered'], keys),
+    ...taking(['moneyCreated'], {}),
+    ...taking(['convergenceTime', 'elapsed'], { since: moment }),
+  ] as v.VariantOptions<'measure'>);
+  const parts = (most: number) =>
+    v.pipe(v.array(v.lazy(() => part)), v.minLength(2), v.maxLength(most));
+  const operation = v.variant(
+    'op',
+    ['plus', 'minus', 'min', 'ratio'].map((op) =>
+      v.strictObject({ op: v.literal(op), of: parts(op === 'ratio' ? 2 : MEASURES_MAX), ...more }),
+    ),
+  );
+  return v.lazy((data) => (isFields(data) && 'op' in data ? operation : measurement));
+}
+
+const part: v.GenericSchema = readingWith({});
+export const namedReading = readingWith({
+  unit: v.picklist(['count', 'share', 'ms']),
+}) as v.GenericSchema as v.GenericSchema<unknown, Readings[string]>;
+
+/** By the field of a filter, the ids that any of these resolved scenarios has. */
+export function idsIn(scenarios: readonly Scenario[]): ReadonlyMap<string, readonly string[]> {
+  const all = (of: (scenario: Scenario) => string[]) => [...new Set(scenarios.flatMap(of))];
+  const service = all(({ services }) => Object.keys(services));
+  const key = all(({ services }) => Object.values(services).flatMap((s) => Object.keys(s.initial)));
+  return new Map(
+    Object.entries({
+      service,
+      participant: service,
+      key,
+      payee: key,
+      site: all(({ sites }) => sites.map(({ id }) => id)),
+      host: all(({ hosts }) => hosts.map(({ id }) => id)),
+      client: all(({ clients }) => clients.map(({ id }) => id)),
+      strategy: all(({ strategies = {} }) => Object.keys(strategies)),
+    }),
+  );
+}
+
+/** The first name that matches nothing: such a filter would count 0, and a claim of 0 would hold. */
+export function checkNames(
+  fields: Reading | object,
+  ids: ReturnType<typeof idsIn>,
+  path: string,
+): Refused | null {
+  for (const [field, value] of Object.entries(fields)) {
+    const known = ids.get(field);
+    for (const [index, item] of [value as string].flat().entries()) {
+      if (known && !known.some((id) => matches(item, id)))
+        return unknown(field, item, `${path}.${field}`);
+      const inner =
+        field === 'of' && checkNames(item as unknown as Reading, ids, `${path}.of.${index}`);
+      if (inner) return inner;
+    }
+  }
+  return null;
+}
