@@ -1,4 +1,4 @@
-/** The engine's only door. What is not here is nobody's business outside. */
+/** The engine's released interface. Beyond it, the page and the command line use only internal.ts. */
 export * from './model.ts';
 export type { Unit } from './data/board/units.ts';
 export type { ActField, ActForm, Shown } from './data/record.ts';

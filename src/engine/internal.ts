@@ -3,6 +3,6 @@ export { COMMON_READINGS, simulationFor, valuesOf } from './reading/evaluate.ts'
 export type { Readings } from './reading/types.ts';
 export { runName } from './systems/deprecated.ts';
 export { BUILT_IN_SYSTEMS, namedReadings } from './systems/index.ts';
-export { distinct, measureClaims } from './systems/runs.ts';
+export { distinct, measureClaims, runOf } from './systems/runs.ts';
 export { isSystem, parseSystem, respelledSystem } from './systems/schema.ts';
-export type { Claim, SystemRecord } from './systems/system.ts';
+export type { Claim, System, SystemRecord } from './systems/system.ts';

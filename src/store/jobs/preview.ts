@@ -2,8 +2,9 @@
  * A run that is looked at and no more: part of a scenario by itself, over and over, a few times a second. Nothing
  * of it is kept, and it ends when nobody looks.
  */
-import { ENGINE_REVISION } from '../../engine/index.ts';
-import type { Micros, System } from '../../engine/index.ts';
+import type { Micros } from '../../engine/index.ts';
+import { runOf } from '../../engine/internal.ts';
+import type { System } from '../../engine/internal.ts';
 import { EngineClient } from '../../worker/run/client.ts';
 import { openWorker } from '../../worker/run/line.ts';
 import type { OpenLine } from '../../worker/run/line.ts';
@@ -23,12 +24,12 @@ const LASTS: Micros = 16_000_000;
 
 /** `still`: one moment of it, after the fault. Returns what ends it. */
 export function preview(
-  { runs, picture }: Pick<System, 'runs' | 'picture'>,
+  system: System,
   still: boolean,
   show: (now: Previewed) => void,
   openLine: OpenLine = openWorker,
 ): () => void {
-  const run = { ...runs[picture]!, seed: OPENING_SEED, engineRevision: ENGINE_REVISION };
+  const run = runOf(system, system.picture, OPENING_SEED);
   const broken = typeof run.scenario === 'string' ? undefined : run.scenario.timeline[0]?.at;
   const from = Math.max(0, (broken ?? 0) - BEFORE);
   const until = from + LASTS;

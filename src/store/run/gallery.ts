@@ -1,2 +1,3 @@
 /** The systems of the gallery, for the screen. */
-export { SYSTEMS as GALLERY } from '../../engine/index.ts';
+export { BUILT_IN_SYSTEMS as GALLERY } from '../../engine/internal.ts';
+export type { System } from '../../engine/internal.ts';

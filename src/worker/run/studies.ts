@@ -3,7 +3,7 @@
  * was, and how another run stands at the same moment. Fetched with the first such question. Long ways
  * are gone in slices; nothing here touches the run on screen.
  */
-import { SYSTEMS } from '../../engine/index.ts';
+import { BUILT_IN_SYSTEMS } from '../../engine/internal.ts';
 import type { Micros, Run, Simulation } from '../../engine/index.ts';
 import { differences } from './differences.ts';
 import { createSimulation } from './judged.ts';
@@ -113,7 +113,7 @@ export class Scholar {
     const { host } = this;
     const simulation = host.at(Math.min(time, host.ahead.now));
     const { name } = simulation.scenario;
-    const system = SYSTEMS.find(({ scenario }) => scenario.name === name);
+    const system = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === name);
     if (system) this.tell({ kind, numbers: system.told(simulation) });
   }
 

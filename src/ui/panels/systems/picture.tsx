@@ -1,7 +1,8 @@
 /** A system as a small map: its places and cables, and while it is seen, a run of it. */
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import type { RefObject } from 'react';
-import type { Scenario, System } from '../../../engine/index.ts';
+import type { Scenario } from '../../../engine/index.ts';
+import type { System } from '../../../store/run/gallery.ts';
 import { preview } from '../../../store/jobs/preview.ts';
 import type { Previewed } from '../../../store/jobs/preview.ts';
 import { mainService } from '../../../store/run/groups.ts';

@@ -1,5 +1,6 @@
 /** The system on screen: what there is to try, what this run came to, and what is often said of it. */
-import type { System, Try } from '../../../engine/index.ts';
+import type { Try } from '../../../engine/index.ts';
+import type { System } from '../../../store/run/gallery.ts';
 import { GALLERY } from '../../../store/run/gallery.ts';
 import { SYSTEM_WORDS } from '../../../words/all-systems.ts';
 import { loadGallery } from '../../../words/load-gallery.ts';

@@ -1,5 +1,5 @@
 /** The gallery: each system as a small map, what it is about, and the mode that was chosen for it. */
-import type { System } from '../../../engine/index.ts';
+import type { System } from '../../../store/run/gallery.ts';
 import { GALLERY } from '../../../store/run/gallery.ts';
 import { mainService } from '../../../store/run/groups.ts';
 import { SCRIPTED } from '../../../store/run/systems.ts';

@@ -1,6 +1,7 @@
 /** What a system says of what it shows by itself: what to watch, and then what came of it. */
 import { useEffect } from 'react';
-import type { Scenario, System } from '../../../engine/index.ts';
+import type { Scenario } from '../../../engine/index.ts';
+import type { System } from '../../../store/run/gallery.ts';
 import { GALLERY } from '../../../store/run/gallery.ts';
 import { lookedAt } from '../../../store/run/looked.ts';
 import { SYSTEM_WORDS } from '../../../words/all-systems.ts';
