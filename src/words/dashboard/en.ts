@@ -14,6 +14,7 @@ export const en = {
     now: (p: { grade: string }) => `${p.grade} now`,
     all: 'All clients',
     noRequests: 'no requests yet',
+    noNewRequests: 'no new requests',
     inPartition: 'in the partition',
     everySide: (p: { sides: number }) => `on ${p.sides === 2 ? 'both' : 'all'} sides`,
     chart: 'Chart: share of requests answered each second, a line for each side',

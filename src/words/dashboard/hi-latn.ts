@@ -14,6 +14,7 @@ export const hiLatn: DashboardMessages = {
     now: (p) => `abhi ${p.grade}`,
     all: 'Sab clients',
     noRequests: 'abhi koi request nahi',
+    noNewRequests: 'nayi request nahi',
     inPartition: 'partition ke dauran',
     everySide: (p) => `${p.sides === 2 ? 'dono' : 'har'} taraf`,
     chart: 'Chart: har second kitni requests ka jawab mila, har side ki apni line',

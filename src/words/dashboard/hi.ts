@@ -14,6 +14,7 @@ export const hi: DashboardMessages = {
     now: (p) => `अभी ${p.grade}`,
     all: 'सब क्लाइंट',
     noRequests: 'अभी कोई रिक्वेस्ट नहीं',
+    noNewRequests: 'नई रिक्वेस्ट नहीं',
     inPartition: 'partition के दौरान',
     everySide: (p) => `${p.sides === 2 ? 'दोनों' : 'हर'} तरफ़`,
     chart: 'चार्ट: हर सेकंड कितनी रिक्वेस्ट का जवाब मिला, हर हिस्से की अपनी लाइन',

@@ -125,10 +125,11 @@ function glossOf({ periods }: Metrics) {
 }
 
 /** A long period's total is slow to follow a crash or a restart: the grade is that of the last seconds. */
-function gradeOf({ says: { availability: says } }: View, share: Share) {
+function gradeOf({ says: { availability: says }, metrics }: View, share: Share) {
   const { recent } = share;
   const grade = availabilityGrade(recent && recent.closed >= COUNTS_BELOW ? recent : share);
-  if (grade === 'none') return { grade, word: says.noRequests };
+  if (grade === 'none')
+    return { grade, word: metrics.seconds.length > 0 ? says.noNewRequests : says.noRequests };
   const word = says.grades[grade];
   return { grade, word: grade === availabilityGrade(share) ? word : says.now({ grade: word }) };
 }

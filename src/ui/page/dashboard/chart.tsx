@@ -67,7 +67,8 @@ export function Chart(props: {
         ))}
         <path className="live-now" d={`M${now},0V100`} />
       </svg>
-      <span className="live-top">{props.topLabel(y.domain()[1]!)}</span>
+      {/* A range, so that the top of the scale is not taken for a measurement. */}
+      <span className="live-top">0–{props.topLabel(y.domain()[1]!)}</span>
       {endLabels(curves, y, now)}
     </div>
   );
