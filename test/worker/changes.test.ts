@@ -29,7 +29,7 @@ function cutOff(options: TheatreOptions = {}): Theatre {
 const told = ({ run, playhead }: State): unknown => [
   run.mode ?? 'cp',
   run.seed,
-  run.settings.map(({ path, value }) => `${path}=${value}`),
+  run.settings.map(({ path, value }) => `${path}=${String(value)}`),
   run.interventions.map(({ kind }) => kind),
   playhead,
 ];

@@ -371,7 +371,7 @@ export const DEEDS: readonly Deed[] = [
   }),
   setting('delay', 'cable', ['Harbour', hands.cable.extra, /^\+100/], {
     done: hands.done.extra({ cable: HARBOUR, by: 100 * MILLI }),
-    undone: hands.undone.extra({ cable: HARBOUR }),
+    undone: hands.undone.extra({ cable: fibreOf('harbour') }),
     nothing: hands.nothing.extra({ cable: HARBOUR }),
   }),
   ofCable('cut', 'western-line', 'Western line'),
