@@ -54,6 +54,7 @@ describe('the panel', () => {
     expect(document.querySelector('.glossary-fold')).toHaveAttribute('open');
     expect(filter('linearizability')).toEqual(['Consistency, linearizable']);
     expect(filter('timestamp')).toEqual(['Last write wins (LWW)']);
+    expect(filter('lost write')).toEqual(['Last write wins (LWW)']);
     expect(filter('(((')).toEqual([]);
     expect(screen.getByText(says.found({ n: 0, of: TERMS.length }))).toBeVisible();
   });

@@ -4,7 +4,7 @@ import type { Content, Micros, Outcome } from '../model.ts';
 import { createSimulation } from '../scenario/create.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import { paidBy } from './books.ts';
-import { copiesOf, onSign, sidesNow, violationsIn } from './readings.ts';
+import { copiesOf, onSign, sidesNow } from './readings.ts';
 import type { Observed } from './readings.ts';
 import type { FigureKind } from './types.ts';
 
@@ -226,7 +226,7 @@ const latency = (runs: readonly Observed[]): Drawing => ({
   as: 'bars',
   rows: runs.map(({ measures }) => ({
     p50: measures.latency.write.p50 ?? 0,
-    violations: violationsIn(measures),
+    violations: measures.violations.length,
   })),
 });
 

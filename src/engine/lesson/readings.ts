@@ -133,8 +133,8 @@ export const stakesOf = (seen: Observed, left: Observed | null): Stakes | null =
 const soldIn = (history: readonly OperationRecord[]): number =>
   sum(history.filter(isOk).map(paidBy));
 
-/** As the page's meter counts: of payments from one version each takes part. */
-export const violationsIn = ({ violations }: Measures): number =>
+/** The answers that take part in a violation: of payments from one version, each does. */
+const violationsIn = ({ violations }: Measures): number =>
   new Set(violations.flatMap((one) => (one.kind === 'fork' ? one.versions : [one.blame]))).size;
 
 type Read = (seen: Observed, subject: string, left: Observed | null) => ReadingValue;

@@ -179,7 +179,11 @@ const entries: Readonly<Record<Term, Entry>> = {
   ],
 };
 
+/** What else somebody may type to find an entry. */
+const synonyms: Readonly<Partial<Record<Term, string>>> = { lww: 'lost writes' };
+
 export const en = {
+  synonyms,
   filter: 'Find a term',
   found: (p: { n: number; of: number }): string =>
     p.n === 0 ? 'No entry has that. Try a shorter word.' : `${p.n} of ${p.of} entries`,

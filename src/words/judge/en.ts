@@ -91,8 +91,7 @@ export const en = {
   inWords: 'Who did what, in words',
   why: 'Why',
   judgedAs: 'Judged as',
-  guessed:
-    'The file does not name its data model. Its operations suggest this one; the others in the list would do, too.',
+  guessed: 'The file does not name its data model. Its operations fit each one in this list.',
   models: {
     register: 'one value that is read and written',
     merging: 'a CRDT, data that merges; nothing is checked',
@@ -254,7 +253,8 @@ export const en = {
       },
       set: {
         name: 'what was added stays',
-        means: 'Once confirmed or seen it is in every later answer.',
+        means:
+          'Once confirmed or seen it is in the last read. A stale read before that is no loss.',
       },
       counter: {
         name: 'the count adds up',

@@ -74,7 +74,7 @@ export const hiLatn: JudgeMessages = {
   why: 'Kyun',
   judgedAs: 'Kya maan kar jaancha',
   guessed:
-    'File mein data model ka naam nahi hai. Operations dekhkar yeh chuna gaya; list ke baaki models bhi chalenge.',
+    'File mein data model ka naam nahi hai. Iske operations is list ke har model mein baithte hain.',
   models: {
     register: 'ek value, jo padhi aur likhi jaati hai',
     merging: 'CRDT, yaani merge hone wala data; iski jaanch nahi hoti',
@@ -245,7 +245,8 @@ export const hiLatn: JudgeMessages = {
       },
       set: {
         name: 'jo joda, woh rehta hai',
-        means: 'Ek baar confirm hua ya dikha, toh baad ke har jawab mein hai.',
+        means:
+          'Ek baar confirm hua ya dikha, toh aakhri read mein hai. Beech ka stale read nuksaan nahi ginta.',
       },
       counter: {
         name: 'ginti sahi baithti hai',

@@ -34,7 +34,10 @@ const readings = {
     () => 'Replicas that can answer',
     'Working replicas that reach the quorum their mode needs.',
   ],
-  contradictions: [() => 'Violations', 'Answers that no single order of operations explains.'],
+  contradictions: [
+    () => 'Answers in violations',
+    'Answers that no single order of operations explains.',
+  ],
   stale: [() => 'Stale reads', 'Reads that missed a write which was already confirmed.'],
   oldestMs: [() => 'Stalest read', 'The longest that a value had been stale when it was read.'],
   lost: [() => 'Lost writes', 'Confirmed writes that no replica has any more.'],

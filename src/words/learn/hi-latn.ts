@@ -30,7 +30,7 @@ export const hiLatn: LearnMessages = {
       'Chalu replicas jo apne mode ke quorum tak pahunchte hain.',
     ],
     contradictions: [
-      () => 'Violations',
+      () => 'Violation wale jawab',
       'Woh jawab jo operations ke kisi ek order mein nahi baithte.',
     ],
     stale: [() => 'Stale reads', 'Woh reads jinmein pehle se confirm hua write nahi dikha.'],

@@ -141,7 +141,7 @@ export const en = {
     converged: 'the replicas converge: the final reads show what was acknowledged.',
     diverged: (p: { at: string }) => `the replicas do not converge, as ${p.at} shows.`,
     converges: (p: { model: string }) =>
-      `Its replicas do converge. If the system guarantees only eventual consistency, as in Maelstrom’s workloads, check it with --model ${p.model}.`,
+      `Its replicas do converge. If the system guarantees only eventual consistency, as in Maelstrom’s workloads, check it as ${p.model} (--model ${p.model}).`,
     unknown: {
       ambiguous:
         'undecided, which is not a pass. It holds if the statuses that are not understood mean “unanswered”, but not if they are answers.',

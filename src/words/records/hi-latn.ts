@@ -127,7 +127,7 @@ export const hiLatn: RecordMessages = {
     converged: 'replicas converge karte hain: jo confirm hua, woh final reads mein dikhta hai.',
     diverged: (p) => `replicas converge nahi karte; yeh ${p.at} mein dikhta hai.`,
     converges: (p) =>
-      `Iske replicas converge zaroor karte hain. Agar system sirf eventual consistency ki guarantee deta ho, jaise Maelstrom ke workloads mein, toh --model ${p.model} se jaanchiye.`,
+      `Iske replicas converge zaroor karte hain. Agar system sirf eventual consistency ki guarantee deta ho, jaise Maelstrom ke workloads mein, toh isko ${p.model} maankar jaanchiye (--model ${p.model}).`,
     unknown: {
       ambiguous:
         'faisla nahi hua. Isko pass mat samajhiye. Jo status samajh nahi aaye, unka matlab “jawab nahi aaya” ho toh history sahi hai; woh jawab hon toh nahi.',

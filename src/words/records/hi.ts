@@ -120,7 +120,7 @@ export const hi: RecordMessages = {
     converged: 'replica converge करते हैं: जो पक्का हुआ, वह final read में दिखता है।',
     diverged: (p) => `replica converge नहीं करते; यह ${p.at} में दिखता है।`,
     converges: (p) =>
-      `इसके replica converge ज़रूर करते हैं। अगर सिस्टम सिर्फ़ eventual consistency की guarantee देता हो, जैसे Maelstrom के वर्कलोड में, तो --model ${p.model} से जाँचिए।`,
+      `इसके replica converge ज़रूर करते हैं। अगर सिस्टम सिर्फ़ eventual consistency की guarantee देता हो, जैसे Maelstrom के वर्कलोड में, तो इसे ${p.model} मानकर जाँचिए (--model ${p.model})।`,
     unknown: {
       ambiguous:
         'फ़ैसला नहीं हुआ। इसे पास मत समझिए। जो स्टेटस समझ नहीं आए, उनका मतलब “जवाब नहीं आया” हो तो हिस्ट्री सही है; वे जवाब हों तो नहीं।',

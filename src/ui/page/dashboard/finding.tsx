@@ -26,10 +26,13 @@ export function Finding({ view: { says, scenario, metrics } }: { readonly view: 
   const { verdict } = useWords();
   const { openPanel } = useActions();
   const wrong = useWrong();
+  const isLesson = useApp((state) => state.lesson !== null);
   const { answered: answers, closed } = total(metrics.byPlace);
   const otherwise = (): string => {
     if (lookedAt(scenario).merges) return says.consistency.merging;
-    if (answers === 0) return closed > 0 ? verdict.nobodyAnswered : says.consistency.idle;
+    if (answers === 0 && closed > 0) return verdict.nobodyAnswered;
+    // A lesson has no traffic switch.
+    if (answers === 0) return isLesson ? '' : says.consistency.idle;
     return metrics.verdict === 'ok' ? says.consistency.explained({ answers }) : verdict.notKnown;
   };
   return (

@@ -24,7 +24,9 @@ const plain = (text: string): string =>
 function matching(says: GlossaryMessages, filter: string): readonly Term[] {
   const has = (text = ''): boolean => plain(text).includes(plain(filter));
   const spelled = new Set(findTerms(filter).map(({ term }) => term));
-  const named = TERMS.filter((term) => spelled.has(term) || has(ENTRIES[term][0]));
+  const named = TERMS.filter(
+    (term) => spelled.has(term) || has(ENTRIES[term][0]) || has(says.synonyms[term]),
+  );
   return named.length > 0 ? named : TERMS.filter((term) => says.entries[term].some(has));
 }
 
