@@ -49,8 +49,7 @@ async function opened(page: Page, run: Run, language: WordsLanguage): Promise<Vi
   await speak(page, language, true);
   // Another link of the same page alone would not load it anew.
   await page.goto('about:blank');
-  await page.goto(`./#${fragmentOf(run, MOMENT)}`);
-  await atRest(page);
+  await openRun(page, run, MOMENT);
   await expect(page.locator('html')).toHaveAttribute('lang', language);
   return { page, words: CATALOGUES[language], language };
 }
