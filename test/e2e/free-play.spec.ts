@@ -275,7 +275,7 @@ test('a rule is what undo takes back when it was chosen last, and the link follo
   await on.button(visit, words.bar.undo).click();
   await chosen('ap');
   await expect(page.locator('.toast')).toContainText(
-    words.undone.rule({ rule: words.rules.tunable.name }),
+    words.undone.rule({ rule: words.rules.tunable.term }),
   );
   await on.button(visit, words.bar.undo).click();
   await chosen('cp');

@@ -7,15 +7,7 @@ import { fibreName, personName, placeName } from '../../src/words/names.ts';
 import { en as proofEn } from '../../src/words/proof/en.ts';
 import { hiLatn as proofHiLatn } from '../../src/words/proof/hi-latn.ts';
 import { hi as proofHi } from '../../src/words/proof/hi.ts';
-import {
-  ISLAND_CITY,
-  atRest,
-  expectHash,
-  fragmentOf,
-  pay,
-  replayed,
-  runOf,
-} from './run-by-link.ts';
+import { ISLAND_CITY, expectHash, openRun, pay, replayed, runOf } from './run-by-link.ts';
 import { findings, withAxe } from './steps/axe.ts';
 import { consistency, dashboard, finding } from './steps/dashboard.ts';
 import { hurryTo } from './steps/hurry.ts';
