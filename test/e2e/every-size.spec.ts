@@ -17,6 +17,7 @@ import { speak } from './steps/languages.ts';
 import { misfits } from './steps/misfits.ts';
 import { openPanel } from './steps/open-panel.ts';
 import { expect, test } from './steps/test.ts';
+import { stayWindowed } from './steps/windowed.ts';
 
 interface Size {
   readonly name: string;
@@ -237,6 +238,7 @@ test.describe('at every size', () => {
       page,
     }) => {
       await speak(page, language, false);
+      await stayWindowed(page);
       await openRun(page, PENDING, 20_000_000);
       await expect(page.locator('.paying-slip .mark-pending')).toBeVisible();
       const found = await atEverySize(page, 'Pending');

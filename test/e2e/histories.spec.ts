@@ -5,7 +5,7 @@ import { check as commandCheck } from '../../src/cli/check.ts';
 import type { Mode } from '../../src/engine/index.ts';
 import { runText } from '../../src/records/run-histories.ts';
 import type { WrittenFormat } from '../../src/records/write.ts';
-import { atRest, expectHash, fragmentOf, openRun, replayed, runOf } from './run-by-link.ts';
+import { atRest, expectHash, fragmentOf, openRun, replayed, runOf, shared } from './run-by-link.ts';
 import { findings, withAxe } from './steps/axe.ts';
 import { consistency } from './steps/dashboard.ts';
 import { TONGUES, check, judged, openHistories } from './steps/histories.ts';
@@ -123,8 +123,9 @@ test('a scenario let go over the page is opened, not checked @prove', async ({ p
   await openRun(page, runOf('cp'), MOMENT);
   const run = runOf('ap', { seed: 11 });
   await drop(page, 'run.json', JSON.stringify(run));
-  await expect(page.locator('.bar')).toContainText('seed 11');
+  await expect(page.getByRole('radio', { name: /^AP/ })).toBeChecked();
   await expect(page.getByRole('dialog')).toHaveCount(0);
+  expect((await shared(page)).link.run.seed).toBe(11);
 });
 
 for (const [mode, format] of [

@@ -10,6 +10,7 @@ import * as on from './steps/page.ts';
 import type { Visit } from './steps/page.ts';
 import { smallText } from './steps/small-text.ts';
 import { expect, test } from './steps/test.ts';
+import { stayWindowed } from './steps/windowed.ts';
 
 const words = CATALOGUES.en;
 const REFUSED = words.outcome.refusedBy({ place: shortPlaceName(words, 'nariman-point') });
@@ -222,6 +223,7 @@ test.describe('360x640, with a finger', () => {
 test('shown to a room all that is read is larger, and still has its place @prove', async ({
   page,
 }) => {
+  await stayWindowed(page);
   const visit = await on.visit(page);
   await hurryTo(page, 'end');
   const sizeOf = (part: Locator): Promise<number> =>

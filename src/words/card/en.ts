@@ -74,7 +74,7 @@ export const en = {
       ],
       both: [
         'Can I have C and A?',
-        'While nothing fails, yes. As a guarantee, no: you cannot opt out of partitions, so “CA” is not a choice. Crashes cost availability too: with three of five replicas down, the other two have no quorum and must refuse to stay consistent, because a crash and a partition look the same to them. In practice a single node avoids replication, but serves nobody when it is down or unreachable.',
+        'While nothing fails, yes. As a guarantee, no: you cannot opt out of partitions, so “CA” is not a choice. Crashes cost availability too: with three of five replicas down, the other two have no quorum and, to stay consistent, must refuse, because a crash and a partition look the same to them. In practice a single node avoids replication, but serves nobody when it is down or unreachable.',
       ],
       acid: [
         'Is it the C of ACID?',
@@ -82,7 +82,7 @@ export const en = {
       ],
       cassandra: [
         'Is Cassandra AP?',
-        'Its default is, but the consistency level is set per request. At ONE, any side with a replica answers, perhaps with a stale read. At QUORUM the minority side gets errors, yet it is still not linearizable: last write wins trusts clocks. Also, two read-then-write payments can both succeed. A lightweight transaction (LWT), which runs Paxos, prevents that; at LOCAL_SERIAL, only within one data centre.',
+        'Its default is, but the consistency level is set per request. At ONE, any side with a replica answers, perhaps with a stale read. At QUORUM the minority side gets errors, yet it is still not linearizable: last write wins trusts clocks. Also, two read-then-write payments can both succeed. A lightweight transaction (LWT), which runs Paxos, prevents that if every write uses one; at LOCAL_SERIAL, only within one data centre.',
       ],
       overlap: [
         'Does R + W > N make it strongly consistent?',
