@@ -5,12 +5,13 @@
 import type { LandRing, LonLat, MapAtlas, SignSpot } from '../atlas/mumbai.ts';
 import { bowedCable } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
+import { clearPins } from './clear-pins.ts';
 import { clashesOf, clearSigns } from './clear-signs.ts';
 import type { Board } from './clear-signs.ts';
 import { clipped, clockwise, smoothed, thinned } from './coast.ts';
 import { fitMarkers } from './fit.ts';
 import type { Marker } from './fit.ts';
-import { grown, holds, squareAround } from './geometry.ts';
+import { grown, squareAround } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 import { PROJECTIONS } from './projection.ts';
 import { measuresOf, placeSign, signRect, signSize } from './sign-box.ts';
@@ -297,15 +298,11 @@ function arrange(
     usual,
     at: (spot) => placeSign(sign, nodes[sign.text.host]!, spot, unit, size, measures),
   }));
-  const people: PersonSpot[] = [];
-  for (const [client, { at, pin: offset }] of Object.entries(atlas.clients)) {
+  const pinned = Object.entries(atlas.clients).map(([client, { at, pin }]) => {
     const foot = project(at);
-    const pin = { x: foot.x + offset.dx * unit, y: foot.y + offset.dy * unit };
-    // On a small map the pins of neighbouring places meet: the later one moves aside.
-    const isOnAnother = (other: PersonSpot) => holds(squareAround(other.pin, 1.6 * unit), pin);
-    while (people.some(isOnAnother)) pin.x += (offset.dx < 0 ? -0.25 : 0.25) * unit;
-    people.push({ client, foot, pin });
-  }
+    return { client, foot, pin: { x: foot.x + pin.dx * unit, y: foot.y + pin.dy * unit } };
+  });
+  const people = clearPins(pinned, { ...stage, nodes });
   const around = { ...stage, nodes, cables, people };
   const signs = clearSigns(boards, around);
   const clashes = clashesOf(around);

@@ -48,6 +48,9 @@ for (const way of ['mouse', 'finger'] as const) {
   }) => {
     await paying(page);
     const press = async (name: string): Promise<void> => {
+      // A notice keeps clear of signs, but may lie over a message.
+      const dismiss = page.locator('.toast').getByRole('button', { name: words.buttons.dismiss });
+      if (await dismiss.isVisible()) await dismiss.click();
       const target = await spot(page);
       const box = (await target.boundingBox())!;
       expect(Math.min(box.width, box.height)).toBeGreaterThanOrEqual(way === 'mouse' ? 24 : 44);

@@ -1,0 +1,46 @@
+/** Where people's pins stand: on a small map those of neighbouring places meet, and the later one moves. */
+import { contains, distance, mix, overlaps, squareAround } from './geometry.ts';
+import type { Point } from './geometry.ts';
+import type { MapLayout, PersonSpot } from './layout.ts';
+
+type Stage = Pick<MapLayout, 'width' | 'height' | 'unit' | 'nodes' | 'overlays'>;
+
+/** Half a pin's width, in drawing units. */
+const RADIUS = 0.8;
+const WAYS = 12;
+/** Offsets from the usual spot, in drawing units, the nearest first. */
+const OFFSETS: readonly Point[] = [1, 1.7, 2.5, 3.4, 4.4].flatMap((far) =>
+  Array.from({ length: WAYS }, (_, i) => ({
+    x: far * Math.cos((2 * Math.PI * i) / WAYS),
+    y: far * Math.sin((2 * Math.PI * i) / WAYS),
+  })),
+);
+
+export function clearPins(usual: readonly PersonSpot[], stage: Stage): PersonSpot[] {
+  const { unit, width, height, overlays } = stage;
+  const boxOf = (pin: Point) => squareAround(pin, RADIUS * unit);
+  const nodes = Object.values(stage.nodes).map((node) => squareAround(node, 0.5 * unit));
+  const placed: PersonSpot[] = [];
+  const isCovered = (pin: Point): boolean =>
+    [...overlays, ...placed.map((other) => boxOf(other.pin))].some((rect) =>
+      overlaps(rect, boxOf(pin)),
+    );
+  const crossesPin = (foot: Point, pin: Point): boolean =>
+    [0.2, 0.4, 0.6, 0.8].some((part) =>
+      placed.some((other) => distance(other.pin, mix(foot, pin, part)) < RADIUS * unit),
+    );
+  for (const spot of usual) {
+    const isFree = (pin: Point): boolean =>
+      contains({ x: 0, y: 0, width, height }, boxOf(pin)) &&
+      !isCovered(pin) &&
+      !nodes.some((node) => overlaps(node, boxOf(pin))) &&
+      !crossesPin(spot.foot, pin);
+    const around = OFFSETS.map(({ x, y }) => ({
+      x: spot.pin.x + x * unit,
+      y: spot.pin.y + y * unit,
+    }));
+    const pin = isCovered(spot.pin) ? around.find(isFree) : undefined;
+    placed.push(pin ? { ...spot, pin } : spot);
+  }
+  return placed;
+}
