@@ -79,9 +79,11 @@ test('every page can be reached from the README', () => {
 
 describe("the engine's JSON examples, each laid over the complete one, are scenarios that run", () => {
   const [complete] = blocksOf(pageAt('src/engine/scenario/README.md').text, 'json');
-  // The example of a lesson is no scenario: test/lesson runs it.
-  const examples = PAGES.filter(({ path }) => /^src\/engine\/(?!lesson\/)/.test(path)).flatMap(
-    ({ path, text }) => blocksOf(text, 'json').map((json, at) => [path, at + 1, json] as const),
+  // The examples of a lesson and of a reading are no scenarios; test/lesson runs the first.
+  const examples = PAGES.filter(({ path }) =>
+    /^src\/engine\/(?!lesson\/|reading\/)/.test(path),
+  ).flatMap(({ path, text }) =>
+    blocksOf(text, 'json').map((json, at) => [path, at + 1, json] as const),
   );
 
   test.each(examples)('%s, example %i', (_, __, json) => {

@@ -175,6 +175,52 @@ describe('measures of consistency', () => {
   });
 });
 
+describe('measures of the checkers', () => {
+  const [cp, ap] = [at(13, island), at(13, { ...island, mode: 'ap' })];
+
+  test('two payments from one version are a double spend; an unlisted invariant has no value', () => {
+    const pays = (client: string): Run['interventions'][number] => ({
+      kind: 'invoke',
+      at: SECOND,
+      client,
+      act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount: 400 } },
+    });
+    const both = { ...island, scenario: 'mumbai', interventions: ['asha', 'ravi'].map(pays) };
+    const spends = (run: Run) =>
+      valueIn(at(2, run))({ measure: 'breaches', invariant: 'no-double-spend' });
+    expect([spends(both), spends({ ...both, mode: 'ap' })]).toEqual([0, 1]);
+    expect(valueIn(ap)({ measure: 'breaches', invariant: 'nothing-lost' })).toBeNull();
+  });
+
+  test('violations are selected by the operation that revealed them', () => {
+    const { violations } = ap.measures();
+    const ofKey = violations.filter(({ key }) => key === 'wallet-1');
+    const revealing = ofKey.map(({ blame }) => ap.operation(blame)!);
+    expect(ofKey.length).toBeLessThan(violations.length);
+    expectCount(ap, { measure: 'violations', key: 'wallet-1' }, revealing);
+    expect(valueIn(cp)({ measure: 'violations' })).toBe(0);
+  });
+
+  test('a regression is a read below an earlier one of the same client and key', () => {
+    const reads = ap.history.filter((one) => isOk(one) && one.op.f === 'read');
+    const isLower: Test = (read) =>
+      reads.some(
+        ({ id, client, op, seen }) =>
+          id < read.id &&
+          client === read.client &&
+          op.key === read.op.key &&
+          seen!.data! > read.seen!.data!,
+      );
+    expectCount(ap, { measure: 'regressions' }, reads.filter(isLower));
+  });
+
+  test('a mode measures the same seed and moment under that mode', () => {
+    const violations = { measure: 'violations' } as const;
+    expect(evaluate({ ...violations, mode: 'ap' }, cp)).toEqual(evaluate(violations, ap));
+    expect(valueIn(ap)({ ...violations, mode: 'cp' })).toBe(0);
+  });
+});
+
 describe('measures of replicas', () => {
   test('a counter is stored whole in all replicas together, and in part in each', () => {
     const run = at(14, runOf(MERGING, { variant: 'seats' }, 1));

@@ -5,7 +5,7 @@ import type { Simulation } from '../scenario/simulation.ts';
 import { STRATEGY } from '../scenario/strategies.ts';
 import type { Run } from '../scenario/types.ts';
 import { MEASURES, OBSERVED, sum } from './measures.ts';
-import type { Measurement, Reading, Readings, Result } from './types.ts';
+import type { Measurement, OtherRun, Reading, Readings, Result } from './types.ts';
 
 /** Every scenario has these. */
 export const COMMON_READINGS: Readings = {
@@ -17,11 +17,14 @@ export const COMMON_READINGS: Readings = {
 export const measurementsIn = (reading: Reading): readonly Measurement[] =>
   'op' in reading ? reading.of.flatMap(measurementsIn) : [reading];
 
+export const isOfOtherRun = ({ strategy, mode }: OtherRun): boolean =>
+  strategy !== undefined || mode !== undefined;
+
 /** Whether any of them needs `measures()` of its simulation. */
 export const isObserved = (readings: readonly Reading[]): boolean =>
   readings
     .flatMap(measurementsIn)
-    .some(({ measure, strategy }) => strategy === undefined && OBSERVED.includes(measure));
+    .some((one) => !isOfOtherRun(one) && OBSERVED.includes(one.measure));
 
 /** A simulation at time 0 with only the observers that these readings need. `end`: as in `Watching`. */
 export function simulationFor(run: Run, readings: readonly Reading[], end?: Micros): Simulation {
@@ -29,11 +32,12 @@ export function simulationFor(run: Run, readings: readonly Reading[], end?: Micr
   return createSimulation(run, { measured, chronicle: false, ...(end !== undefined && { end }) });
 }
 
-/** The same run up to the same moment under another strategy, which brings its own mode. */
-function under(strategy: string, { run, now }: Simulation, reading: Reading): Simulation {
+/** The same run up to the same moment under another mode, or another strategy, which brings its own mode. */
+function under({ strategy, mode, ...own }: Measurement, { run, now }: Simulation): Simulation {
   const { mode: _, ...rest } = run;
-  const settings = [...run.settings, { path: STRATEGY, value: strategy }];
-  const other = simulationFor({ ...rest, settings }, [reading]);
+  const chosen = strategy === undefined ? [] : [{ path: STRATEGY, value: strategy }];
+  const settings = [...run.settings, ...chosen];
+  const other = simulationFor({ ...rest, settings, ...(mode && { mode }) }, [own]);
   other.runUntil(now);
   return other;
 }
@@ -41,9 +45,8 @@ function under(strategy: string, { run, now }: Simulation, reading: Reading): Si
 /** Changes nothing in the simulation. Throws for a `strategy` that its scenario does not have. */
 export function evaluate(reading: Reading, simulation: Simulation): Result {
   if (!('op' in reading)) {
-    const { strategy, ...own } = reading;
-    const run = strategy === undefined ? simulation : under(strategy, simulation, own);
-    return MEASURES[own.measure](run, own as never);
+    const run = isOfOtherRun(reading) ? under(reading, simulation) : simulation;
+    return MEASURES[reading.measure](run, reading as never);
   }
   const parts = reading.of.map((part) => evaluate(part, simulation));
   const values = parts.flatMap(({ value }) => value ?? []);

@@ -9,6 +9,7 @@ import type { Micros } from '../model.ts';
 import { isRegisterAt } from '../scenario/acts.ts';
 import { amountOf, billOf, rupeesOf } from '../scenario/bill.ts';
 import { agreed, booksIn } from '../scenario/books.ts';
+import { invariantsOf } from '../scenario/invariants-of.ts';
 import { kindsAmong } from '../scenario/kinds.ts';
 import { moneyIn, openIn } from '../scenario/money.ts';
 import type { Simulation } from '../scenario/simulation.ts';
@@ -89,7 +90,12 @@ function discrepancies(run: Simulation, { kind, above = -Infinity, ...keys }: Di
 }
 
 /** The measures that need a simulation to be composed with `measured`. */
-export const OBSERVED: readonly Measure[] = ['lostWrites', 'convergenceTime'];
+export const OBSERVED: readonly Measure[] = [
+  'violations',
+  'lostWrites',
+  'breaches',
+  'convergenceTime',
+];
 
 export const MEASURES: {
   readonly [M in Measure]: (run: Simulation, given: Parameters[M]) => Result;
@@ -128,6 +134,23 @@ export const MEASURES: {
   ageViolations(run, filter) {
     const { reads, by } = stale(run, filter);
     return counted(reads.filter((one) => by(one) > ageOf(one)));
+  },
+  violations(run, filter) {
+    const selected = new Set(operationsOf(run, filter).map(({ id }) => id));
+    const all = run.measures().violations.map(({ blame }) => blame);
+    const operations = all.filter((id) => selected.has(id));
+    return { value: operations.length, operations };
+  },
+  regressions(run, filter) {
+    const highest = new Map<string, number>();
+    const lower = finished(run, filter).filter(({ client, service, op, outcome, seen }) => {
+      if (op.f !== 'read' || outcome !== 'ok' || typeof seen?.data !== 'number') return false;
+      const name = `${client} ${service}/${op.key}`;
+      const before = highest.get(name) ?? -Infinity;
+      highest.set(name, Math.max(before, seen.data));
+      return seen.data < before;
+    });
+    return counted(lower);
   },
   lostWrites(run, filter) {
     const versions = run.measures().lostWrites.map(({ version }) => version);
@@ -204,6 +227,10 @@ export const MEASURES: {
   },
   covered: (run, filter) => result(billOf(run, accounts(run, filter)).covered),
   moneyCreated: (run) => result(moneyIn(run)?.made ?? null),
+  breaches(run, { invariant }) {
+    const found = invariantsOf(run, run.measures(), null).find(({ name }) => name === invariant);
+    return result(found?.breaches ?? null);
+  },
 
   convergenceTime: (run, { since }) => result(msSince(run, since, run.measures().convergedAt)),
   elapsed: (run, { since }) => result(msSince(run, since, run.now)),

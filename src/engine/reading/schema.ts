@@ -6,9 +6,10 @@ import { integer, list, micros, number, text, word } from '../format/fields.ts';
 import { LIMITS } from '../format/limits.ts';
 import { isFields } from '../format/spelling.ts';
 import type { Why } from '../model.ts';
+import { mode } from '../scenario/schema.ts';
 import type { Scenario } from '../scenario/types.ts';
 import { matches } from './select.ts';
-import { OPERATION_MEASURES } from './types.ts';
+import { COUNTED_INVARIANTS, OPERATION_MEASURES } from './types.ts';
 import type { Measure, Reading, Readings } from './types.ts';
 
 /** Measures in one reading. */
@@ -70,6 +71,7 @@ function readingWith(more: v.ObjectEntries) {
       v.strictObject({
         measure: v.literal(measure),
         strategy: optional(word),
+        mode: optional(mode),
         ...entries,
         ...more,
       }),
@@ -84,6 +86,7 @@ function readingWith(more: v.ObjectEntries) {
     ...taking(['discrepancies', 'discrepancyAmount'], { ...keys, kind, above: optional(amount) }),
     ...taking(['covered'], keys),
     ...taking(['moneyCreated'], {}),
+    ...taking(['breaches'], { invariant: v.picklist(COUNTED_INVARIANTS) }),
     ...taking(['convergenceTime', 'elapsed'], { since: moment }),
   ] as v.VariantOptions<'measure'>);
   const parts = (most: number) =>

@@ -1,5 +1,6 @@
 /** A reading names a number of a run, as plain JSON. README.md defines each measure and filter. */
 import type { Micros, OperationId, Outcome, Why } from '../model.ts';
+import type { Mode } from '../scenario/types.ts';
 
 /** An id, or any of several. One that ends in `*` stands for all ids that begin so. */
 export type Names = string | readonly string[];
@@ -50,11 +51,16 @@ export const OPERATION_MEASURES = [
   'staleReads',
   'staleness',
   'ageViolations',
+  'violations',
+  'regressions',
   'lostWrites',
   'inProgress',
   'pending',
   'posted',
 ] as const;
+
+/** Those that `breaches` counts. The ones about accounts have measures of their own. */
+export const COUNTED_INVARIANTS = ['no-double-spend', 'converged', 'nothing-lost'] as const;
 
 export interface DiscrepancyFilter extends KeyFilter {
   readonly kind?: 'overdraft' | 'lost' | 'declined' | 'unposted' | 'unacknowledged' | 'late';
@@ -73,15 +79,21 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
   discrepancyAmount: DiscrepancyFilter;
   covered: KeyFilter;
   moneyCreated: unknown;
+  breaches: { readonly invariant: (typeof COUNTED_INVARIANTS)[number] };
   convergenceTime: { readonly since: Moment };
   elapsed: { readonly since: Moment };
 }
 
 export type Measure = keyof Parameters;
 
-/** `strategy`: measured in a run with the same seed and interventions under that strategy. */
+/** With either, it is measured in another run with the same seed and interventions. */
+export interface OtherRun {
+  readonly strategy?: string;
+  readonly mode?: Mode;
+}
+
 export type Measurement = {
-  [M in Measure]: { readonly measure: M; readonly strategy?: string } & Parameters[M];
+  [M in Measure]: { readonly measure: M } & OtherRun & Parameters[M];
 }[Measure];
 
 export type Reading =

@@ -8,7 +8,7 @@ import { passed, refused } from '../format/problem.ts';
 import type { Parsed } from '../format/problem.ts';
 import { parseShape } from '../format/shape.ts';
 import { isFields, matcher, respelled } from '../format/spelling.ts';
-import { measurementsIn } from '../reading/evaluate.ts';
+import { isOfOtherRun, measurementsIn } from '../reading/evaluate.ts';
 import { MEASURES_MAX, checkNames, idsIn, namedReading, names } from '../reading/schema.ts';
 import { assign } from '../scenario/assign.ts';
 import { respelledScenario } from '../scenario/respell.ts';
@@ -90,14 +90,13 @@ function checkName(what: string, id: string | undefined, among: object, path: st
   return refused('unknown-reference', `${path}.${what}`, { what, id, choices });
 }
 
-/** A reading under another strategy would simulate a whole run for each look. */
+/** A reading under another strategy or mode would simulate a whole run for each look. */
 function checkPoll({ readings }: SystemRecord, { reading }: Poll, path: string): Refused | null {
-  return (
-    checkName('reading', reading, readings, path) ??
-    (measurementsIn(readings[reading]!).some(({ strategy }) => strategy)
-      ? contradiction(path, 'either', `readings.${reading}.strategy`)
-      : null)
-  );
+  const problem = checkName('reading', reading, readings, path);
+  if (problem) return problem;
+  const other = measurementsIn(readings[reading]!).find(isOfOtherRun);
+  const field = other?.strategy === undefined ? 'mode' : 'strategy';
+  return other ? contradiction(path, 'either', `readings.${reading}.${field}`) : null;
 }
 
 function checkClaims(system: SystemRecord): Refused | null {
