@@ -8,8 +8,13 @@ import {
   respelledRun,
   withPlainTimes,
 } from '../engine/index.ts';
-import type { Micros, Run } from '../engine/index.ts';
-import { COMMON_READINGS, namedReadings } from '../engine/internal.ts';
+import type { Micros, Run, Scenario } from '../engine/index.ts';
+import {
+  COMMAND_LINE_SYSTEMS,
+  COMMON_READINGS,
+  expandCrowd,
+  namedReadings,
+} from '../engine/internal.ts';
 import type { Readings } from '../engine/internal.ts';
 import { ChromeTrace } from '../records/chrome-trace.ts';
 import { runText } from '../records/run-histories.ts';
@@ -37,7 +42,10 @@ export async function simulate(
   const options = simulateOptions(argv, invocation);
   if (options.help) return `${simulateUsage(invocation)}\n`;
   const cli = CLI_WORDS[options.language];
-  if (options.what === null) return options.json ? json(BUILT_IN.map(listed)) : listText(cli);
+  if (options.what === null) {
+    const all = [...BUILT_IN, ...COMMAND_LINE_SYSTEMS.map(({ scenario }) => expandCrowd(scenario))];
+    return options.json ? json(all.map(listed)) : listText(all, cli);
+  }
   const chosen = chosenRun(options.what, options, cli);
   const { run, end, readings, warnings } = chosen;
   if (options.printScenario) return printed(scenarioText(run), warnings, [], cli);
@@ -82,7 +90,7 @@ function printed(
 
 const json = (value: unknown): string => `${JSON.stringify(value)}\n`;
 
-function listed(scenario: (typeof BUILT_IN)[number]): object {
+function listed(scenario: Scenario): object {
   return {
     name: scenario.name,
     durationMs: scenario.duration / 1000,

@@ -1,8 +1,8 @@
-/** What the first argument names: a built-in scenario, a link, a scenario file, a saved run or a system's file. */
+/** What the first argument names: a built-in scenario or system, a link, a scenario file, a saved run or a system's file. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { builtIn, builtInName, ENGINE_REVISION, resolveScenario } from '../engine/index.ts';
 import type { Micros, Problem, Run } from '../engine/index.ts';
-import { isSystem } from '../engine/internal.ts';
+import { commandLineSystem, isSystem } from '../engine/internal.ts';
 import type { SystemRecord } from '../engine/internal.ts';
 import { decoded } from '../files/decode.ts';
 import { BYTES_MAX, TOO_LONG, lineOfField, readRunFile } from '../files/run-file.ts';
@@ -23,7 +23,7 @@ export interface Warning {
 
 export interface Source {
   readonly run: Run;
-  /** Of a system's file; the run is that of its scenario. */
+  /** Of a system's file, or one that only the command line lists; the run is that of its scenario. */
   readonly system?: SystemRecord;
   /** Of the text itself. */
   readonly warnings: readonly Warning[];
@@ -36,14 +36,22 @@ export interface Source {
   readonly place: (run: Run, path: string) => string;
 }
 
+const firstRun = (scenario: Run['scenario']): Run => ({
+  scenario,
+  settings: [],
+  seed: 1,
+  interventions: [],
+  engineRevision: ENGINE_REVISION,
+});
+
 export function sourceRun(what: string, words: CliWords): Source {
   const nowhere = { saved: 0, warnings: [], place: () => '' };
   // A file called `Mumbai` is not the built-in `mumbai`.
   const name = builtIn(what) || !existsSync(what) ? builtInName(what) : undefined;
-  if (name !== undefined) {
-    const run = { scenario: name, settings: [], seed: 1, interventions: [] };
-    return { run: { ...run, engineRevision: ENGINE_REVISION }, ...nowhere };
-  }
+  if (name !== undefined) return { run: firstRun(name), ...nowhere };
+  const system = commandLineSystem(what);
+  if (system && (system.scenario.name === what || !existsSync(what)))
+    return { run: firstRun(system.scenario), system, ...nowhere };
   if (what.includes('#') || /^\d+\.[A-Za-z0-9_-]*$/.test(what)) {
     const link = decodeLink(what);
     if (!link.ok) throw new UsageError(`${shortened(what)}: ${problemLine(words, link.problem)}`);
@@ -102,13 +110,7 @@ export function systemSource(
   const read = readSystemFile(text);
   if (!read.ok) throw refusal(path, words, [read.problem]);
   const { system, json } = read.value;
-  const run = {
-    scenario: system.scenario,
-    settings: [],
-    seed: 1,
-    interventions: [],
-    engineRevision: ENGINE_REVISION,
-  };
+  const run = firstRun(system.scenario);
   return { ...sourceOf(path, words, { run, playhead: null, json }), system };
 }
 

@@ -1,7 +1,7 @@
 /** `systems`: what each system claims to show, beside what its runs come to. */
 import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { BUILT_IN_SYSTEMS, runName } from '../engine/internal.ts';
+import { ALL_SYSTEMS, runName } from '../engine/internal.ts';
 import type { Borne, Claim } from '../engine/index.ts';
 import { systemText } from '../files/system-file.ts';
 import { CLI_WORDS } from '../words/cli/index.ts';
@@ -41,7 +41,7 @@ export async function systems(
     throw new UsageError(words.usage.oneScenario({ given: positionals.join(', ') }));
   const runs = whole(words, '--runs', values.runs ?? String(RUNS), 1, RUNS_MAX);
   const from = whole(words, '--from', values.from ?? '1', 0, Number.MAX_SAFE_INTEGER - runs);
-  const names = BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name);
+  const names = ALL_SYSTEMS.map(({ scenario }) => scenario.name);
   const [what] = positionals;
   const isFile =
     what !== undefined && !names.includes(what) && (existsSync(what) || /[./\\]/.test(what));
@@ -49,7 +49,7 @@ export async function systems(
   const asked = file || what === undefined ? null : choice(words, 'systems', what, names);
   const chosen = file
     ? [file.system]
-    : BUILT_IN_SYSTEMS.filter(({ scenario }) => asked === null || scenario.name === asked);
+    : ALL_SYSTEMS.filter(({ scenario }) => asked === null || scenario.name === asked);
   const warnings = file?.warnings.map(({ place, text }) =>
     words.warnings.line({ text: place + text }),
   );
@@ -112,7 +112,8 @@ const rounded = (value: number): string =>
 const PRINTED: Readonly<Record<Claim['unit'], (value: number) => string>> = {
   count: rounded,
   share: (value) => `${rounded(value * 100)} %`,
-  ms: (value) => `${rounded(value)} ms`,
+  // One decimal would print a few microseconds as 0.
+  ms: (value) => `${Math.abs(value) < 0.1 ? Number(value.toFixed(4)) : rounded(value)} ms`,
 };
 
 function told(rows: readonly Row[], { systems: says }: CliWords): string {

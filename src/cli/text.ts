@@ -1,5 +1,5 @@
 /** The same results for people: a few lines, no table wider than a terminal. */
-import { BUILT_IN } from '../engine/index.ts';
+import type { Scenario } from '../engine/index.ts';
 import type { CliWords } from '../words/cli/index.ts';
 import { differenceRows, findingRows, firstOf, reasonRows } from './findings-text.ts';
 import type { Many } from './many.ts';
@@ -18,9 +18,9 @@ function lines(rows: readonly (readonly [string, string])[]): string {
   return rows.map(([name, text]) => `${name.padEnd(width)}${text}\n`).join('');
 }
 
-export function listText(words: CliWords): string {
+export function listText(scenarios: readonly Scenario[], words: CliWords): string {
   return lines(
-    BUILT_IN.map(({ name, duration, sites, clients }) => [
+    scenarios.map(({ name, duration, sites, clients }) => [
       name,
       words.list({
         seconds: String(duration / 1_000_000),

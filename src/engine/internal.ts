@@ -1,6 +1,8 @@
 /** What the page and the command line use beyond index.ts. Unlike that, it may change in any release. */
 export { COMMON_READINGS, simulationFor, valuesOf } from './reading/evaluate.ts';
 export type { Readings } from './reading/types.ts';
+export { expandCrowd } from './scenario/crowd.ts';
+export { ALL_SYSTEMS, COMMAND_LINE_SYSTEMS, commandLineSystem } from './systems/command-line.ts';
 export { runName } from './systems/deprecated.ts';
 export { BUILT_IN_SYSTEMS, namedReadings } from './systems/index.ts';
 export { distinct, measureClaims, runOf } from './systems/runs.ts';

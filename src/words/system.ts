@@ -40,3 +40,6 @@ export interface GallerySays<Numbers> {
 export type SystemWords<Numbers = Readonly<Record<string, number>>> = Readonly<
   Record<WordsLanguage, Says<Numbers>>
 >;
+
+/** Of a system that only the command line lists: its claims, by language and id. */
+export type ClaimWords = Readonly<Record<WordsLanguage, Readonly<Record<string, string>>>>;

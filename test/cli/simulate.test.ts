@@ -39,6 +39,8 @@ test('the built-in scenarios are listed', async () => {
     ['upi', 120_000],
     ['upi-evening', 300_000],
     ['paytm', 90_000],
+    ['whatif', 60_000],
+    ['monsoon-2023', 180_000],
   ]);
   const { stdout } = await command(['simulate', '--list']);
   expect(stdout.split('\n').map((line) => line.split(/\s/)[0])).toEqual([
@@ -51,6 +53,8 @@ test('the built-in scenarios are listed', async () => {
     'upi',
     'upi-evening',
     'paytm',
+    'whatif',
+    'monsoon-2023',
     '',
   ]);
 });

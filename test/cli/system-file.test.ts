@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
 import type { Report } from '../../src/cli/report.ts';
-import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
+import { ALL_SYSTEMS } from '../../src/engine/internal.ts';
 import { assign } from '../../src/engine/scenario/assign.ts';
 import { TRAINS } from '../../src/engine/systems/trains/index.ts';
 import { readSystemFile, systemText } from '../../src/files/system-file.ts';
@@ -27,7 +27,7 @@ function edited(changes: Record<string, unknown>): string {
   return JSON.stringify(file, null, 2);
 }
 
-test.each(BUILT_IN_SYSTEMS)('$scenario.name is read back as it was printed', (system) => {
+test.each(ALL_SYSTEMS)('$scenario.name is read back as it was printed', (system) => {
   const { scenario, variants, readings, claims } = system;
   const read = readSystemFile(systemText(system));
   expect(read.ok ? read.value.system : read).toEqual({ scenario, variants, readings, claims });
@@ -61,6 +61,7 @@ test.each<[string, string, Record<string, unknown>]>([
   ['unknown-reference', 'claims.0.strategy', { 'claims.0.strategy': 'pray' }],
   ['unknown-reference', 'claims.0.at.reading', { 'claims.0.at': POLL }],
   ['contradicts', 'claims.0.at', { ...named({ ...OK, strategy: 'wait' }), 'claims.0.at': POLL }],
+  ['contradicts', 'claims.0.at', { ...named({ ...OK, mode: 'ap' }), 'claims.0.at': POLL }],
   ['contradicts', 'claims.0.at', { 'claims.0.at': '61 s' }],
   ['contradicts', 'claims.0.range.0', { 'claims.0.range': [2, 1] }],
   ['duplicate', 'claims.1.id', { 'claims.1.id': TRAINS.claims[0]!.id }],

@@ -21,6 +21,8 @@ test('prints each claim with its range, what was measured and whether it holds',
 
 test('an unknown system is told with those there are, exit code 2', async () => {
   const { code, stderr } = await command(['systems', 'trams']);
-  expect(stderr).toBe('systems is one of trains, merging, upi, upi-evening, paytm, not "trams".\n');
+  expect(stderr).toBe(
+    'systems is one of trains, merging, upi, upi-evening, paytm, whatif, monsoon-2023, not "trams".\n',
+  );
   expect(code).toBe(2);
 });

@@ -2,10 +2,16 @@
 import { describe, expect, test } from 'vitest';
 import { SYSTEMS, borneOut, createSimulation, resolveScenario } from '../../src/engine/index.ts';
 import { ENGINE_REVISION } from '../../src/engine/index.ts';
-import { BUILT_IN_SYSTEMS, distinct, measureClaims, runName } from '../../src/engine/internal.ts';
+import {
+  ALL_SYSTEMS,
+  BUILT_IN_SYSTEMS,
+  distinct,
+  measureClaims,
+  runName,
+} from '../../src/engine/internal.ts';
 import { runOf } from '../../src/engine/systems/runs.ts';
 import { UPI } from '../../src/engine/systems/upi/index.ts';
-import { SYSTEM_WORDS } from '../../src/words/all-systems.ts';
+import { CLI_WORDS } from '../../src/words/cli/index.ts';
 
 test('a range bears three runs in a hundred outside it, one value none', () => {
   const nearly = [...Array.from({ length: 97 }, () => 5), 11, 11, 11];
@@ -26,9 +32,11 @@ test('what seldom happens is held to its mean once there are a hundred runs', ()
 const EVERY_DAY: Readonly<Record<string, readonly string[]>> = {
   merging: ['merge', 'shared-out'],
   'upi-evening': ['cut', 'storm-breaker', 'two-phase', 'hasty'],
+  whatif: ['heads', 'high-satellite'],
+  'monsoon-2023': ['story'],
 };
 
-describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
+describe.each(ALL_SYSTEMS)('$scenario.name', (system) => {
   const { scenario, variants, readings, claims } = system;
 
   test('is plain JSON', () => {
@@ -37,12 +45,13 @@ describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
   });
 
   test('resolves, and says each of its claims in every language', () => {
-    for (const setup of distinct([...claims, system.picture])) {
+    const pictures = BUILT_IN_SYSTEMS.filter((one) => one === system).map(({ picture }) => picture);
+    for (const setup of distinct([...claims, ...pictures])) {
       expect(resolveScenario(runOf(system, setup, 1)).ok).toBe(true);
     }
     const ids = claims.map(({ id }) => id).toSorted();
-    for (const says of Object.values(SYSTEM_WORDS[scenario.name]!)) {
-      expect(Object.keys(says.claims ?? {}).toSorted()).toEqual(ids);
+    for (const words of Object.values(CLI_WORDS)) {
+      expect(Object.keys(words.claims[scenario.name]!).toSorted()).toEqual(ids);
     }
   });
 

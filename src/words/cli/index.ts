@@ -9,6 +9,8 @@ import { en as problems } from '../problems/en.ts';
 import type { ProblemMessages } from '../problems/en.ts';
 import { hiLatn as problemsHiLatn } from '../problems/hi-latn.ts';
 import { hi as problemsHi } from '../problems/hi.ts';
+import { claims as monsoon } from '../systems/monsoon-2023.ts';
+import { claims as whatif } from '../systems/whatif.ts';
 import { en } from './en.ts';
 import type { CliMessages } from './en.ts';
 import { hiLatn } from './hi-latn.ts';
@@ -22,10 +24,13 @@ export type CliWords = CliMessages & {
   readonly claims: Readonly<Record<string, Readonly<Record<string, string>>>>;
 };
 
-const claimsIn = (language: WordsLanguage): CliWords['claims'] =>
-  Object.fromEntries(
+const claimsIn = (language: WordsLanguage): CliWords['claims'] => ({
+  ...Object.fromEntries(
     Object.entries(SYSTEM_WORDS).map(([name, says]) => [name, says[language].claims ?? {}]),
-  );
+  ),
+  whatif: whatif[language],
+  'monsoon-2023': monsoon[language],
+});
 
 export const CLI_WORDS: Readonly<Record<WordsLanguage, CliWords>> = {
   en: { ...en, problems, mistakes, claims: claimsIn('en') },

@@ -1,0 +1,66 @@
+/** What each decision gains in availability and loses in consistency, under the same faults. */
+import type { Readings } from '../../reading/types.ts';
+import { ms } from '../../scenario/common.ts';
+import { claimsOn } from '../system.ts';
+import type { Range } from '../system.ts';
+import { hour } from './scenario.ts';
+
+const orders = { service: 'orders' } as const;
+const available = (site: string) => ({ measure: 'availability', ...orders, site }) as const;
+
+export const READINGS = {
+  'andheri-availability': { ...available('andheri'), unit: 'share' },
+  'andheri-unanswered': { measure: 'unanswered', ...orders, site: 'andheri', unit: 'count' },
+  'lowest-elsewhere': {
+    op: 'min',
+    of: ['nariman-point', 'worli', 'bkc', 'vashi'].map(available),
+    unit: 'share',
+  },
+  'unanswered-on-detour': {
+    measure: 'unanswered',
+    from: hour(2.5) + ms(1000),
+    // Later requests may still be open at the second cut.
+    to: hour(4) - ms(600),
+    unit: 'count',
+  },
+  violations: { measure: 'violations', ...orders, unit: 'count' },
+  regressions: { measure: 'regressions', ...orders, unit: 'count' },
+  'lost-writes': { measure: 'breaches', invariant: 'nothing-lost', unit: 'count' },
+  'not-converged': { measure: 'breaches', invariant: 'converged', unit: 'count' },
+  'pay-andheri-availability': { ...available('andheri'), service: 'pay', unit: 'share' },
+  'pay-violations': { measure: 'violations', service: 'pay', unit: 'count' },
+} as const satisfies Readings;
+
+const under = (strategy: string) => claimsOn<typeof READINGS>({ strategy });
+
+/** The claims that all four strategies have. */
+function outcome(strategy: string, andheri: Range, elsewhere: number, lost: Range | number) {
+  const claim = under(strategy);
+  return [
+    claim(`${strategy}-andheri`, 'andheri-availability', andheri),
+    claim(`${strategy}-elsewhere`, 'lowest-elsewhere', [elsewhere, 1]),
+    claim(`${strategy}-lost`, 'lost-writes', lost),
+    claim(`${strategy}-converged`, 'not-converged', 0),
+    // Payments stay under CP: one person, refused for 75 of 178 s.
+    claim(`${strategy}-pay-andheri`, 'pay-andheri-availability', [0.53, 0.63]),
+    claim(`${strategy}-pay-violations`, 'pay-violations', 0),
+  ];
+}
+
+export const CLAIMS = [
+  // One cable is cut, and the route leads through Vashi.
+  under('story')('detour', 'unanswered-on-detour', 0),
+  under('story')('before-ap', 'violations', 0, { at: hour(5) - 1 }),
+  // Refused for 25 of 178 s. In 50 s four people make 100 writes that only Andheri has.
+  ...outcome('story', [0.83, 0.88], 0.97, [80, 140]),
+  under('story')('story-violations', 'violations', [150, 250]),
+  // Refused for 75 of 178 s.
+  ...outcome('hands-off', [0.55, 0.6], 0.98, 0),
+  under('hands-off')('hands-off-violations', 'violations', 0),
+  // Refused for 10 of 178 s.
+  ...outcome('stay', [0.92, 0.95], 0.97, [120, 300]),
+  under('stay')('stay-violations', 'violations', [210, 340]),
+  // A max-register is not checked for linearizability.
+  ...outcome('forward', [0.98, 1], 0.98, 0),
+  under('forward')('forward-regressions', 'regressions', 0),
+];

@@ -1,0 +1,123 @@
+/**
+ * A monsoon night in Mumbai: two cables fail and cut Andheri off, and an operator changes the mode twice.
+ * An assumed story, not a record of any outage. One hour of it is 10 s of the run, which starts at midnight.
+ */
+import type { Micros } from '../../model.ts';
+import { CITY_ACCESS, PROMISES, ms } from '../../scenario/common.ts';
+import { MUMBAI_FIBRES, MUMBAI_SITES, mumbai } from '../../scenario/library/mumbai.ts';
+import type { ClientSettings, Fibre, Scenario } from '../../scenario/types.ts';
+import type { ServiceSettings, Setting, Workload } from '../../scenario/types.ts';
+
+export const hour = (count: number): Micros => ms(count * 10_000);
+
+const PLACES = MUMBAI_SITES.map(({ id }) => id);
+const ORDERS = Array.from({ length: 10 }, (_, i) => `order-${i + 1}`);
+
+/** About twice the usual delay. */
+const RAIN = ms(20);
+const inRain = ({ latency, ...fibre }: Fibre): Fibre => ({
+  ...fibre,
+  latency:
+    latency.kind === 'uniform'
+      ? { ...latency, min: latency.min + RAIN, max: latency.max + RAIN }
+      : latency,
+});
+
+const onAllHosts = (keys: readonly string[], value: number): ServiceSettings => ({
+  mode: 'cp',
+  hosts: PLACES,
+  initial: Object.fromEntries(keys.map((key) => [key, value])),
+  raft: { electionTimeoutMin: ms(300), electionTimeoutMax: ms(600) },
+});
+
+const person = (
+  id: string,
+  site: string,
+  service: string,
+  work: Pick<Workload, 'keys' | 'payMin' | 'payMax' | 'change'>,
+): ClientSettings => ({
+  id,
+  site,
+  service,
+  host: site,
+  access: CITY_ACCESS,
+  deadline: ms(600),
+  workload: {
+    kind: 'open-loop',
+    start: ms(2000),
+    gapMin: ms(800),
+    gapMax: ms(1200),
+    readShare: 0.5,
+    ...work,
+  },
+});
+
+/** Each order is used from three places: its customer's, its kitchen's and its rider's. */
+const ordersAt = (place: number): string[] =>
+  ORDERS.filter((_, order) => (order + PLACES.length - place) % PLACES.length < 3);
+
+const customers = PLACES.flatMap((site, place) =>
+  [1, 2, 3, 4].map((n) =>
+    person(`${site}-${n}`, site, 'orders', {
+      keys: ordersAt(place),
+      change: 'add',
+      // Placed, cooked, on its way, delivered.
+      payMin: 0,
+      payMax: 3,
+    }),
+  ),
+);
+const payers = PLACES.map((site) =>
+  person(`payer-${site}`, site, 'pay', { keys: [`wallet-${site}`], payMin: 10, payMax: 100 }),
+);
+
+const decisions = (off: boolean): Setting[] => [
+  { path: 'timeline.to-ap.off', value: off },
+  { path: 'timeline.to-cp.off', value: off },
+];
+
+/** The time stands for a state that only moves forward. Of four states, orders would reach the last too early. */
+const WRITE_THE_TIME: Setting[] = customers.flatMap(({ id }) => [
+  { path: `clients.${id}.workload.blind`, value: true },
+  { path: `clients.${id}.workload.writesTime`, value: true },
+  { path: `clients.${id}.workload.payMax`, value: 0 },
+]);
+
+export const monsoon: Scenario = {
+  version: 1,
+  name: 'monsoon-2023',
+  duration: hour(18),
+  detectionDelay: mumbai.detectionDelay,
+  sites: MUMBAI_SITES,
+  fibres: MUMBAI_FIBRES.map(inRain),
+  hosts: mumbai.hosts,
+  services: {
+    orders: { ...onAllHosts(ORDERS, 0), switchable: true, keys: { order: { kind: 'board' } } },
+    pay: onAllHosts(
+      PLACES.map((site) => `wallet-${site}`),
+      20_000,
+    ),
+  },
+  clients: [...customers, ...payers],
+  cuts: mumbai.cuts,
+  timeline: [
+    { id: 'first-cut', by: 'rain', kind: 'cut', at: hour(2.5), fibres: ['western-line'] },
+    { id: 'second-cut', by: 'rain', kind: 'cut', at: hour(4), fibres: ['airoli'] },
+    { id: 'to-ap', by: 'operator', kind: 'switch', at: hour(5), service: 'orders', mode: 'ap' },
+    { id: 'to-cp', by: 'operator', kind: 'switch', at: hour(10), service: 'orders', mode: 'cp' },
+    { id: 'first-repair', by: 'crew', kind: 'heal', at: hour(11.5), fibres: ['airoli'] },
+    { id: 'second-repair', by: 'crew', kind: 'heal', at: hour(14), fibres: ['western-line'] },
+  ],
+  invariants: [...PROMISES, { name: 'nothing-lost', promisedIn: ['hands-off', 'forward'] }],
+  strategies: {
+    story: decisions(false),
+    'hands-off': decisions(true),
+    stay: [{ path: 'timeline.to-cp.at', value: hour(15) }],
+    forward: [
+      ...decisions(true),
+      { path: 'services.orders.mode', value: 'ap' },
+      { path: 'services.orders.keys.order.join', value: 'greatest' },
+      ...WRITE_THE_TIME,
+    ],
+  },
+};

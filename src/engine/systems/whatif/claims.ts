@@ -1,0 +1,101 @@
+/** A faster network lowers what CP costs in latency, and nothing of what it costs in a partition. */
+import type { Readings } from '../../reading/types.ts';
+import { ms } from '../../scenario/common.ts';
+import { claimsOn } from '../system.ts';
+import type { Range } from '../system.ts';
+
+const payments = { measure: 'latency', percentile: 50, operation: 'write' } as const;
+const delhi = { measure: 'availability', site: 'delhi' } as const;
+const south = { measure: 'availability', site: ['mumbai', 'bengaluru'] } as const;
+
+export const READINGS = {
+  'payment-p50': { ...payments, unit: 'ms' },
+  'p50-above-ap': { op: 'minus', of: [payments, { ...payments, mode: 'ap' }], unit: 'ms' },
+  'delhi-availability': { ...delhi, unit: 'share' },
+  'delhi-above-today': {
+    op: 'minus',
+    of: [delhi, { ...delhi, strategy: 'today', mode: 'cp' }],
+    unit: 'share',
+  },
+  'delhi-unanswered': { measure: 'unanswered', site: 'delhi', unit: 'count' },
+  'delhi-in-partition': { ...delhi, from: 'partition', to: 'heal', unit: 'share' },
+  'south-availability': { ...south, unit: 'share' },
+  'south-in-partition': { ...south, from: 'partition', to: 'heal', unit: 'share' },
+  'all-availability': { measure: 'availability', unit: 'share' },
+  'stale-reads': { measure: 'staleReads', unit: 'count' },
+  violations: { measure: 'violations', unit: 'count' },
+  'double-spends': { measure: 'breaches', invariant: 'no-double-spend', unit: 'count' },
+  'not-converged': { measure: 'breaches', invariant: 'converged', unit: 'count' },
+} as const satisfies Readings;
+
+const on = claimsOn<typeof READINGS>;
+const wholeCp = (strategy: string, leader = 'mumbai') =>
+  on({ variant: `whole-${leader}`, strategy });
+const wholeAp = (strategy: string) => on({ variant: 'whole-ap', strategy });
+const cutCp = (strategy: string) => on({ strategy });
+const cutAp = (strategy: string) => on({ variant: 'ap', strategy });
+
+/** Within 10 %, in whole nanoseconds. */
+const about = (time: number): Range => [
+  Math.round(time * 900_000) / 1_000_000,
+  Math.round(time * 1_100_000) / 1_000_000,
+];
+/** 39 of 59 s. */
+const OUTSIDE_PARTITION: Range = [0.65, 0.67];
+/** The other 33 to 35 % of Delhi's 2,950 requests. */
+const THOUSAND: Range = [970, 1035];
+/** No run has more requests than the upper end. */
+const AT_LEAST_800: Range = [800, 12_000];
+const BEFORE_HEAL = { at: ms(30_000) - 1 };
+
+export const CLAIMS = [
+  wholeCp('today')('today-cp-p50', 'payment-p50', about(127)),
+  wholeAp('today')('today-ap-p50', 'payment-p50', about(41)),
+  wholeCp('radio')('radio-cp-p50', 'payment-p50', about(87)),
+  wholeAp('radio')('radio-ap-p50', 'payment-p50', about(2.3)),
+  wholeCp('straight')('straight-cp-p50', 'payment-p50', about(25)),
+  wholeAp('straight')('straight-ap-p50', 'payment-p50', about(2.3)),
+  // Legs of 1 µs: 4 to the replica and back, and under CP 6 more for the leader and 6 for its majority.
+  wholeCp('nothing')('nothing-cp-p50', 'payment-p50', about(0.016)),
+  wholeAp('nothing')('nothing-ap-p50', 'payment-p50', about(0.004)),
+
+  // A faster radio does not shorten the way between cities; straighter fibre does.
+  wholeCp('today')('today-consensus', 'p50-above-ap', [81, 91]),
+  wholeCp('radio')('radio-consensus', 'p50-above-ap', [80, 90]),
+  wholeCp('straight')('straight-consensus', 'p50-above-ap', [17, 27]),
+  // A leader that is not on the shortest link makes both round trips longer: by 5 ms each, and by 3.
+  wholeCp('radio', 'bengaluru')('radio-far-leader', 'p50-above-ap', [90, 100]),
+  wholeCp('straight', 'delhi')('straight-far-leader', 'p50-above-ap', [23, 33]),
+
+  // A slow phone gives replication time: to one phone and from the next is 36 ms, between cities 26.
+  wholeAp('today')('today-stale', 'stale-reads', 0),
+  wholeAp('radio')('radio-stale', 'stale-reads', [110, 210]),
+  wholeAp('nothing')('nothing-stale', 'stale-reads', 0),
+
+  ...['today', 'nothing'].flatMap((network) => [
+    cutCp(network)(`${network}-cp-delhi`, 'delhi-availability', OUTSIDE_PARTITION),
+    cutCp(network)(`${network}-cp-unanswered`, 'delhi-unanswered', THOUSAND),
+    cutCp(network)(`${network}-cp-violations`, 'violations', 0),
+    cutAp(network)(`${network}-ap-answered`, 'all-availability', 1),
+    cutAp(network)(`${network}-ap-violations`, 'violations', AT_LEAST_800),
+    cutAp(network)(`${network}-ap-converged`, 'not-converged', 0),
+  ]),
+  cutCp('nothing')('nothing-cp-gain', 'delhi-above-today', [-0.01, 0.01]),
+
+  // Routes take 0.2 s to learn of the cut.
+  cutCp('low-satellites')('low-delhi', 'delhi-availability', [0.99, 1]),
+  // One round trip takes 480 ms, and the deadline is 250.
+  cutCp('high-satellite')('high-delhi', 'delhi-in-partition', 0, BEFORE_HEAL),
+  // All or nothing in each run: a leader in Delhi is still heard, late, and is seldom replaced.
+  cutCp('high-satellite')('high-south', 'south-in-partition', [0, 1], {
+    ...BEFORE_HEAL,
+    mean: [0.2, 0.8],
+  }),
+
+  cutCp('heads')('heads-delhi', 'delhi-availability', 1),
+  cutCp('heads')('heads-south', 'south-availability', OUTSIDE_PARTITION),
+  cutCp('heads')('heads-double-spends', 'double-spends', 0),
+  cutCp('tails')('tails-delhi', 'delhi-availability', OUTSIDE_PARTITION),
+  cutCp('tails')('tails-south', 'south-availability', 1),
+  cutCp('tails')('tails-double-spends', 'double-spends', 0),
+];

@@ -1,0 +1,27 @@
+import { ms } from '../../scenario/common.ts';
+import type { SystemRecord } from '../system.ts';
+import { CLAIMS, READINGS } from './claims.ts';
+import { whatif } from './scenario.ts';
+
+const AP = { path: 'services.main.mode', value: 'ap' };
+const WHOLE = whatif.timeline.map(({ id }) => ({ path: `timeline.${id!}.off`, value: true }));
+
+/** Its election timer has run out at the start, so it becomes the first leader. */
+const leader = (host: string) => ({
+  path: `services.main.raft.start.${host}.elapsed`,
+  value: ms(800),
+});
+
+export const WHATIF: SystemRecord = {
+  scenario: whatif,
+  variants: {
+    ap: { settings: [AP] },
+    // Latency under CP depends on the leader's city, which the seed would otherwise choose.
+    'whole-mumbai': { settings: [...WHOLE, leader('mumbai-1')] },
+    'whole-delhi': { settings: [...WHOLE, leader('delhi-1')] },
+    'whole-bengaluru': { settings: [...WHOLE, leader('bengaluru-1')] },
+    'whole-ap': { settings: [...WHOLE, AP] },
+  },
+  readings: READINGS,
+  claims: CLAIMS,
+};

@@ -1,0 +1,87 @@
+/**
+ * The map `india` with delays that shrink from today's to nothing, and Delhi cut off from 10 s to 30 s.
+ * Each strategy is one network; the mode is chosen beside it. Processing takes no time in any of them.
+ */
+import type { Micros } from '../../model.ts';
+import { NO_CROWD, cable, ms } from '../../scenario/common.ts';
+import { INDIA_CUTS, INDIA_FIBRES, india } from '../../scenario/library/india.ts';
+import type { Scenario, Setting } from '../../scenario/types.ts';
+
+const DELHI_OFF = INDIA_CUTS[0]!;
+const DELHI_SATELLITES = DELHI_OFF.fibres.map((id) => `${id}-satellite`);
+
+/**
+ * Low orbit, 550 km up: light needs 7.5 ms from Mumbai to Delhi, and ground stations are assumed to take the
+ * rest. Each link is slower than the cable beside it, so it carries nothing while that cable works.
+ */
+const SATELLITES = INDIA_FIBRES.slice(0, 3).map(({ id, a, b }) =>
+  cable(`${id}-satellite`, a, b, ms(25), ms(35)),
+);
+
+const between = (path: string, min: Micros, max = min): Setting[] => [
+  { path: `${path}.min`, value: min },
+  { path: `${path}.max`, value: max },
+];
+const delay = (fibre: string, min: Micros, max = min): Setting[] =>
+  between(`fibres.${fibre}.latency`, min, max);
+
+/** A 4G phone, assumed. */
+const PHONE = { kind: 'uniform', min: ms(18), max: ms(22) } as const;
+/** ITU-R M.2160 aims at 0.1 to 1 ms over the air for 6G. */
+const RADIO = between('crowd.access', 100, ms(1));
+
+const SATELLITES_STAY_UP: Setting[] = [
+  { path: 'timeline.satellites-down.off', value: true },
+  { path: 'timeline.satellites-up.off', value: true },
+];
+
+const onlyVoter = (host: string): Setting[] => [
+  { path: 'services.main.raft.members', value: [host] },
+];
+
+export const whatif: Scenario = {
+  ...india,
+  name: 'whatif',
+  fibres: [...INDIA_FIBRES, ...SATELLITES],
+  services: { main: { ...india.services['main']!, initial: {} } },
+  clients: [],
+  crowd: {
+    ...NO_CROWD,
+    at: india.crowd!.at!,
+    size: 60,
+    skew: 0,
+    access: PHONE,
+  },
+  cuts: [
+    { ...DELHI_OFF, fibres: [...DELHI_OFF.fibres, ...DELHI_SATELLITES] },
+    { id: 'cables-only', fibres: DELHI_OFF.fibres, groups: [] },
+  ],
+  timeline: [
+    { id: 'cables-cut', kind: 'cut', at: ms(10_000), fibres: DELHI_OFF.fibres },
+    { id: 'satellites-down', kind: 'cut', at: ms(10_000), fibres: DELHI_SATELLITES },
+    { id: 'cables-repaired', kind: 'heal', at: ms(30_000), fibres: DELHI_OFF.fibres },
+    { id: 'satellites-up', kind: 'heal', at: ms(30_000), fibres: DELHI_SATELLITES },
+  ],
+  strategies: {
+    today: between('crowd.access', PHONE.min, PHONE.max),
+    radio: RADIO,
+    // Fibre without detours: 1,148, 845 and 1,740 km at 200 km a millisecond.
+    straight: [
+      ...RADIO,
+      ...delay('mumbai-delhi', 5700),
+      ...delay('mumbai-bengaluru', 4200),
+      ...delay('delhi-bengaluru', 8700),
+    ],
+    // The engine's smallest step; no physics allows it.
+    nothing: [...between('crowd.access', 1), ...INDIA_FIBRES.flatMap(({ id }) => delay(id, 1))],
+    'low-satellites': SATELLITES_STAY_UP,
+    // Geostationary: 35,786 km up and down again take 239 ms.
+    'high-satellite': [
+      ...SATELLITES_STAY_UP,
+      ...SATELLITES.flatMap(({ id }) => delay(id, ms(240), ms(250))),
+    ],
+    // Entanglement gives two cities the same coin toss and no message. A toss can only choose who decides.
+    heads: onlyVoter('delhi-1'),
+    tails: onlyVoter('mumbai-1'),
+  },
+};

@@ -1,0 +1,38 @@
+/** The systems that the page does not list: by name, as a printed file, and as a link. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import type { Report } from '../../src/cli/report.ts';
+import { simulate } from '../../src/cli/simulate.ts';
+import { systems } from '../../src/cli/systems.ts';
+import type { Finding } from '../../src/cli/usage.ts';
+import { COMMAND_LINE_SYSTEMS } from '../../src/engine/internal.ts';
+import { decodeLink } from '../../src/share/link.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'cap-local-system-'));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+async function reportOf(...options: string[]): Promise<Report> {
+  const { text } = (await simulate([...options, '--until', '2.5s', '--json'])) as Finding;
+  return { ...(JSON.parse(text) as Report), wallMs: 0 };
+}
+
+test.each(COMMAND_LINE_SYSTEMS)(
+  '$scenario.name gives one run by its name, its printed file and its link',
+  async ({ scenario, readings }) => {
+    const report = await reportOf(scenario.name.toUpperCase());
+    expect(report.operations.ok).toBeGreaterThan(0);
+    expect(Object.keys(report.readings)).toEqual(expect.arrayContaining(Object.keys(readings)));
+
+    const path = join(folder, 'system.json');
+    writeFileSync(path, ((await systems([scenario.name, '--print'])) as Finding).text);
+    const { link: _, ...result } = report;
+    expect(await reportOf(path)).toMatchObject(result);
+
+    // The page knows nothing of these systems, so the link holds the scenario itself.
+    const link = decodeLink(report.link!);
+    expect(link.ok && link.value.run.scenario).toEqual(scenario);
+    expect((await reportOf(report.link!)).traceHash).toBe(report.traceHash);
+  },
+);
