@@ -100,8 +100,8 @@ function reach(seen: Observed): Drawing {
 
 /** The read and write quorums of confirmed requests, in the order in which they were complete. */
 function quorums(seen: Observed): Drawing {
-  // Raft has no read and write quorums to draw, only its majority.
-  if (seen.simulation.mode(seen.service) === 'cp') return reach(seen);
+  // A log has no read and write quorums to draw, only its majority.
+  if (copiesOf(seen).some(({ replica }) => replica.protocol.agreesBy === 'log')) return reach(seen);
   const hosts = hostsOf(seen);
   // Only the replicas' notes say who acknowledged a write, and a lesson's run keeps none.
   const noted = createSimulation(
