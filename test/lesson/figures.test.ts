@@ -171,7 +171,11 @@ test.each(['reach', 'quorums'] as const)('%s under CP counts no crashed replica'
   const refuse = lessonOf('refuse');
   const crashes = ['worli', 'andheri', 'vashi'].map((host) => ({ after: 0, kind: 'crash', host }));
   const [payment] = refuse.steps[0]!.acts!;
-  const step = { acts: [...crashes, payment], plays: 2_000_000, figure: { kind, say: 'reach' } } as LessonStep;
+  const step = {
+    acts: [...crashes, payment],
+    plays: 2_000_000,
+    figure: { kind, say: 'reach' },
+  } as LessonStep;
   expect(grid({ ...refuse, steps: [step] }, 0)).toEqual([
     expect.stringMatching(/^asha reached 3: 2 /),
   ]);
