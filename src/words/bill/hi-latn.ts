@@ -19,7 +19,7 @@ export const hiLatn: BillMessages = {
     cardCut: (p) =>
       `Agar bank na mile, toh terminal ${rupees(p.amount)} tak offline approve karta hai.`,
     neft: 'Yahan paise agle batch mein katte hain. Asli NEFT mein turant katte hain.',
-    neftCut: 'Partition mein bhi orders liye jaate hain. Kati hui taraf woh queue mein rukte hain.',
+    neftCut: 'Partition: order sab lete hain, kati taraf woh queue mein rukta hai.',
     share: 'Escrow: har replica wallet ke sirf apne hisse se pay karta hai.',
   },
   chips: {
