@@ -47,10 +47,13 @@ for (const way of ['mouse', 'finger'] as const) {
     page,
   }) => {
     await paying(page);
+    // A notice keeps clear of signs, but may lie over a message, and on a phone over the header.
+    const dismiss = async (): Promise<void> => {
+      const close = page.locator('.toast').getByRole('button', { name: words.buttons.dismiss });
+      if (await close.isVisible()) await (way === 'mouse' ? close.click() : close.tap());
+    };
     const press = async (name: string): Promise<void> => {
-      // A notice keeps clear of signs, but may lie over a message.
-      const dismiss = page.locator('.toast').getByRole('button', { name: words.buttons.dismiss });
-      if (await dismiss.isVisible()) await dismiss.click();
+      await dismiss();
       const target = await spot(page);
       const box = (await target.boundingBox())!;
       expect(Math.min(box.width, box.height)).toBeGreaterThanOrEqual(way === 'mouse' ? 24 : 44);
@@ -71,6 +74,7 @@ for (const way of ['mouse', 'finger'] as const) {
     await expect(page.locator('.toast')).toContainText('Duplicated: Asha’s request');
     await press(message.hold);
     await expect(page.locator('.toast')).toContainText('Held back: Asha’s request');
+    await dismiss();
     await expectReplay(page, ['double', 'hold']);
   });
 }
