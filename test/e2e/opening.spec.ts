@@ -62,8 +62,19 @@ const hopByHop = (visit: Visit, hands: Hands): Hands => ({
     const next = on.button(visit, visit.words.buttons.next);
     const said = await on.caption(visit).innerText();
     if (unless !== null && plain(said).includes(unless)) return;
-    // The beat may move on between the look and the press: what is gone is not waited for.
-    if (await next.isVisible()) await next.click({ timeout: 500 }).catch(() => undefined);
+    if (!(await next.isVisible())) return;
+    // The beat may move on between the look and the press: a press that comes too late is swallowed.
+    const guard = await visit.page.evaluateHandle((sentence) => {
+      const controller = new AbortController();
+      const swallow = (event: Event): void => {
+        const now = document.querySelector('p.caption')?.textContent?.replaceAll('\u00a0', ' ');
+        if (sentence !== null && now?.includes(sentence)) event.stopPropagation();
+      };
+      window.addEventListener('click', swallow, { capture: true, signal: controller.signal });
+      return controller;
+    }, unless);
+    await next.click({ timeout: 500 }).catch(() => undefined);
+    await guard.evaluate((controller) => controller.abort());
   },
 });
 
