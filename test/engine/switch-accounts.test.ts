@@ -90,6 +90,20 @@ test('a write is not lost when two unapplied log entries build on it at a switch
   expect(simulation.measures().lostWrites).toEqual([]);
 });
 
+test('a write is not lost when an unanswered one that overlapped it builds on it', () => {
+  const interventions: Intervention[] = [
+    pay(ms(1000), 'ravi', 1),
+    pay(ms(1000), 'asha', 2),
+    { kind: 'crash', at: 1_037_470, host: 'nariman-point' },
+    to('ap', 1_072_931),
+    { kind: 'restart', at: ms(9000), host: 'nariman-point' },
+  ];
+  const simulation = simulated(runOf({ mode: 'cp', seed: 9626, interventions }), ms(15_000));
+  expect(simulation.history.map(({ outcome }) => outcome)).toEqual(['ok', 'unknown']);
+  expect(simulation.held(0, 'wallet')!.data).toBe(600 - 1 - 2);
+  expect(simulation.measures().lostWrites).toEqual([]);
+});
+
 const hands = (first: Mode, acts: Intervention[]): Simulation =>
   createSimulation(runOf({ mode: first, interventions: acts }));
 const cut: Intervention = { kind: 'cut', at: ms(2000), fibres: ISLAND };

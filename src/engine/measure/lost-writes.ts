@@ -204,10 +204,12 @@ export class LostWrites {
         // In a log each comes after the one before, whoever has seen that.
         if (logged && before !== undefined) this.ancestry.descends(version, before);
       }
+      const seen = this.switches.size > 0 ? versionsOn(view)(key)?.seen?.id : undefined;
+      // The history does not say what an unanswered write in a log was made from; the replica does.
+      if (seen !== undefined) this.ancestry.descends(version, seen);
       // Leaving a log applies its tail in one step, so no replica ever holds the versions in between.
-      const skipped = leftLog ? versionsOn(view)(key)?.seen?.id : undefined;
-      if (skipped !== undefined && before !== undefined && !this.ancestry.isBorn(skipped))
-        this.ancestry.descends(skipped, before);
+      if (leftLog && seen !== undefined && before !== undefined && !this.ancestry.isBorn(seen))
+        this.ancestry.descends(seen, before);
       if (before !== undefined && !this.ancestry.isAncestor(before, version)) {
         this.suspectFrom(before, watched.history);
       }
