@@ -35,11 +35,11 @@ export function clearPins(usual: readonly PersonSpot[], stage: Stage): PersonSpo
       !isCovered(pin) &&
       !nodes.some((node) => overlaps(node, boxOf(pin))) &&
       !crossesPin(spot.foot, pin);
-    const around = OFFSETS.map(({ x, y }) => ({
+    const moved = ({ x, y }: Point): Point => ({
       x: spot.pin.x + x * unit,
       y: spot.pin.y + y * unit,
-    }));
-    const pin = isCovered(spot.pin) ? around.find(isFree) : undefined;
+    });
+    const pin = isCovered(spot.pin) ? OFFSETS.map(moved).find(isFree) : undefined;
     placed.push(pin ? { ...spot, pin } : spot);
   }
   return placed;
