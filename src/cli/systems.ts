@@ -1,7 +1,7 @@
 /** `systems`: what each system claims to show, beside what its runs come to. */
 import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { ALL_SYSTEMS, runName } from '../engine/internal.ts';
+import { ALL_SYSTEMS, releasedUnit, runName } from '../engine/internal.ts';
 import type { Borne, Claim } from '../engine/index.ts';
 import { systemText } from '../files/system-file.ts';
 import { CLI_WORDS } from '../words/cli/index.ts';
@@ -72,7 +72,7 @@ export async function systems(
         id,
         run: runName(system, claim),
         says,
-        unit: system.readings[claim.reading]!.unit,
+        unit: releasedUnit(system.readings[claim.reading]!),
         range,
         ...(mean && { meanRange: mean }),
         runs,

@@ -3,8 +3,12 @@ export { COMMON_READINGS, simulationFor, valuesOf } from './reading/evaluate.ts'
 export type { Readings } from './reading/types.ts';
 export { expandCrowd } from './scenario/crowd.ts';
 export { ALL_SYSTEMS, COMMAND_LINE_SYSTEMS, commandLineSystem } from './systems/command-line.ts';
-export { runName } from './systems/deprecated.ts';
+export { releasedUnit, runName } from './systems/deprecated.ts';
 export { BUILT_IN_SYSTEMS, namedReadings } from './systems/index.ts';
 export { distinct, measureClaims, runOf } from './systems/runs.ts';
 export { isSystem, parseSystem, respelledSystem } from './systems/schema.ts';
 export type { Claim, System, SystemRecord } from './systems/system.ts';
+export { evaluate } from './reading/evaluate.ts';
+export type { NamedReading, Reading, Result } from './reading/types.ts';
+export { PLACEHOLDER, loadText, readingsIn } from './systems/text.ts';
+export type { SystemText } from './systems/text.ts';

@@ -155,7 +155,7 @@ it('leads on from the end card, through what there is to try with a system, to t
     await screen.findByText(`${title}. ${see}`, {}, SOON);
     house.until(({ playing }) => playing);
     // Whoever presses on is led to each thing that is done, and to what came of it: nothing is skipped.
-    const { steps } = GALLERY.find(({ scenario }) => scenario.name === 'trains')!.tries.find(
+    const { steps } = GALLERY.find(({ scenario }) => scenario.name === 'trains')!.oldTries.find(
       (one) => one.id === id,
     )!;
     const moments = new Set(steps.map(({ after }) => after)).size;

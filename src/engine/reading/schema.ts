@@ -9,7 +9,7 @@ import type { Why } from '../model.ts';
 import { mode } from '../scenario/schema.ts';
 import type { Scenario } from '../scenario/types.ts';
 import { matches } from './select.ts';
-import { COUNTED_INVARIANTS, OPERATION_MEASURES } from './types.ts';
+import { UNITS, COUNTED_INVARIANTS, OPERATION_MEASURES } from './types.ts';
 import type { Measure, Reading, Readings } from './types.ts';
 
 /** Measures in one reading. */
@@ -102,7 +102,7 @@ function readingWith(more: v.ObjectEntries) {
 
 const part: v.GenericSchema = readingWith({});
 export const namedReading = readingWith({
-  unit: v.picklist(['count', 'share', 'ms']),
+  unit: v.picklist(UNITS),
 }) as v.GenericSchema as v.GenericSchema<unknown, Readings[string]>;
 
 /** By the field of a filter, the ids that any of these resolved scenarios has. */

@@ -101,10 +101,12 @@ export type Reading =
   | { readonly op: 'plus' | 'minus' | 'min'; readonly of: readonly Reading[] }
   | { readonly op: 'ratio'; readonly of: readonly [Reading, Reading] };
 
+export const UNITS = ['count', 'share', 'ms', 'rupees'] as const;
+
 /** The unit only says how the value is printed. */
-export type Readings = Readonly<
-  Record<string, Reading & { readonly unit: 'count' | 'share' | 'ms' }>
->;
+export type NamedReading = Reading & { readonly unit: (typeof UNITS)[number] };
+
+export type Readings = Readonly<Record<string, NamedReading>>;
 
 export interface Result {
   /** Null: there is nothing to measure, as for the latency of no operations. */

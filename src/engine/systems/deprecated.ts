@@ -1,6 +1,7 @@
 /** The systems in the shape in which they were released: named runs, and claims with a function. */
 import type { Micros } from '../model.ts';
 import { isObserved } from '../reading/evaluate.ts';
+import type { NamedReading } from '../reading/types.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import type { Run, Scenario } from '../scenario/types.ts';
 import { BUILT_IN_SYSTEMS } from './index.ts';
@@ -22,7 +23,8 @@ export interface Claimed {
   readonly unmeasured?: true;
 }
 
-export interface System extends Claimed, Pick<record.System, 'tries' | 'told'> {
+export interface System extends Claimed, Pick<record.System, 'told'> {
+  readonly tries: readonly record.Try[];
   readonly picture: string;
 }
 
@@ -57,8 +59,12 @@ export function runName({ scenario }: record.SystemRecord, setup: record.Setup):
   return RELEASED_NAMES[`${scenario.name} ${name}`] ?? name;
 }
 
+/** `systems --json` was released with three units. */
+export const releasedUnit = ({ unit }: NamedReading): Claim['unit'] =>
+  unit === 'rupees' ? 'count' : unit;
+
 function released(system: record.System): System {
-  const { scenario, readings, picture, tries, told } = system;
+  const { scenario, readings, picture, oldTries: tries, told } = system;
   const runs = distinct([...system.claims, picture]).map((setup) => {
     const { seed: _, engineRevision: __, ...run } = runOf(system, setup, 0);
     return [runName(system, setup), run] as const;
@@ -69,7 +75,7 @@ function released(system: record.System): System {
     return {
       id,
       run: runName(system, claim),
-      unit: readings[claim.reading]!.unit,
+      unit: releasedUnit(readings[claim.reading]!),
       ...(at < Infinity && { at }),
       measure: (simulation) => valueOf(system, claim, simulation),
       range,

@@ -6,6 +6,9 @@ import type { Micros } from '../model.ts';
 import type { Filter, Readings } from '../reading/types.ts';
 import type { Intervention, Mode, Scenario, Setting } from '../scenario/types.ts';
 import type { Simulation } from '../scenario/simulation.ts';
+import type { Controls } from './controls.ts';
+import type { Story } from './story.ts';
+import type { Language, SystemText } from './text.ts';
 
 /** Both ends belong to it. */
 export type Range = readonly [least: number, most: number];
@@ -115,19 +118,19 @@ export interface Try {
   readonly from: Micros;
 }
 
-/** What `npm run systems` measures: plain JSON. */
-export interface SystemRecord {
+/** Plain JSON, so that it can be printed, edited and opened again. README.md describes each field. */
+export interface SystemRecord extends Story, Controls {
   readonly scenario: Scenario;
   readonly variants: Readonly<Record<string, Variant>>;
   readonly readings: Readings;
   readonly claims: readonly Claim[];
+  /** A built-in system's text is loaded apart from its record, by `loadText`. */
+  readonly text?: Partial<Record<Language, SystemText>>;
 }
 
-/** One that the page shows. */
 export interface System extends SystemRecord {
-  /** The run that is shown in small. */
   readonly picture: Setup;
-  readonly tries: readonly Try[];
+  readonly oldTries: readonly Try[];
   /** What a run has come to so far: the numbers of its sentences, by name. */
   readonly told: (simulation: Simulation) => Readonly<Record<string, number>>;
 }

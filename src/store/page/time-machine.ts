@@ -19,6 +19,7 @@ const NOTHING: Travels = {
   beside: null,
   comparison: null,
   outcome: null,
+  readings: null,
 };
 
 const BETWEEN_MARKS: Micros = 1_000_000;
@@ -46,6 +47,8 @@ export class TimeMachine {
   /** Somebody is told what the system has come to, and of which moment that was asked last. */
   private counting = false;
   private counted: Micros = -1;
+  /** One entry for each request, so that a reading stays while any component wants it. */
+  private readings: string[] = [];
   /** The act that was moved last, where it stands now, and the future that this made. */
   private shifted: { readonly act: Intervention; readonly run: Run } | null = null;
   /** The moment that the comparison is, or will be, about. */
@@ -92,6 +95,14 @@ export class TimeMachine {
         this.patch({ outcome: null });
         this.count(this.state);
         return;
+      case 'readings':
+        for (const reading of trip.readings) {
+          if (trip.wanted) this.readings.push(reading);
+          else this.readings.splice(this.readings.indexOf(reading), 1);
+        }
+        this.counted = -1;
+        this.count(this.state);
+        return;
       case 'step':
         this.steps.push(trip);
         if (this.steps.length === 1) this.step(trip);
@@ -134,7 +145,8 @@ export class TimeMachine {
     this.counted = -1;
     const { travels } = this.state;
     const outcome = isSameSystem ? (travels?.outcome ?? null) : null;
-    if (travels) this.patch({ marks: null, stepped: null, comparison: null, outcome });
+    const readings = isSameSystem ? (travels?.readings ?? null) : null;
+    if (travels) this.patch({ marks: null, stepped: null, comparison: null, outcome, readings });
   }
 
   private hear(found: Found): void {
@@ -148,6 +160,9 @@ export class TimeMachine {
         return;
       case 'outcome':
         if (this.counting) this.patch({ outcome: found.numbers });
+        return;
+      case 'readings':
+        this.patch({ readings: found.values });
         return;
       case 'differ':
         if (found.branch === this.state.travels?.beside) this.patch({ comparison: found });
@@ -174,9 +189,13 @@ export class TimeMachine {
     const moved = Math.abs(playhead - this.counted);
     // On the way to another moment the numbers of the one before would pass for its own.
     if (replaying !== null && this.state.travels?.outcome) this.patch({ outcome: null });
-    if (!this.counting || replaying !== null || moved === 0 || moved < pause) return;
+    if (replaying !== null && this.state.travels?.readings) this.patch({ readings: null });
+    if (replaying !== null || (this.counted >= 0 && (moved === 0 || moved < pause))) return;
     this.counted = playhead;
-    this.parts.session.client.study({ kind: 'outcome', time: playhead });
+    const { client } = this.parts.session;
+    if (this.counting) client.study({ kind: 'outcome', time: playhead });
+    if (this.readings.length > 0)
+      client.study({ kind: 'readings', time: playhead, readings: [...new Set(this.readings)] });
   }
 
   private step({ by, direction }: Trip & { kind: 'step' }): void {

@@ -11,6 +11,8 @@ export type Trip =
   | { readonly kind: 'no-marks' }
   /** From now on, or no more: what the system on screen has come to. */
   | { readonly kind: 'outcome'; readonly wanted: boolean }
+  /** Adds readings, each as its JSON, to those that are kept up to date, or removes them. */
+  | { readonly kind: 'readings'; readonly readings: readonly string[]; readonly wanted: boolean }
   /** To the next moment of that kind, or the last one before. */
   | { readonly kind: 'step'; readonly by: Stride; readonly direction: 1 | -1 }
   /** A future that was left is shown again, at the same moment if it has been shown so far. */
@@ -34,6 +36,8 @@ export interface Travels {
   readonly comparison: Comparison | null;
   /** What the system on screen has come to, if somebody wants to know. */
   readonly outcome: Readonly<Record<string, number>> | null;
+  /** The values of the wanted readings at the playhead, by their JSON. */
+  readonly readings: Readonly<Record<string, number | null>> | null;
 }
 
 /** How fast model time runs. `auto`: see pace.ts; otherwise fixed. */

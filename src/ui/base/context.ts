@@ -2,6 +2,7 @@
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
 import type { StoreApi } from 'zustand/vanilla';
+import type { SystemRecord, SystemText } from '../../engine/internal.ts';
 import type { App } from '../../store/state/app.ts';
 import type { Actions, Language, State } from '../../store/state/state.ts';
 import type { Messages } from '../../words/en.ts';
@@ -11,8 +12,10 @@ import type { Screen } from './screen.ts';
 
 export interface ShellContext {
   readonly app: App;
-  /** Which of several systems it is, from the left; absent = the page's own, the first. */
-  readonly system?: number;
+  /** Side by side: this run's position from the left, counted from 1. Absent for the first. */
+  readonly runIndex?: number;
+  /** The system that the run belongs to, with its text in the current language. */
+  readonly system?: { readonly record: SystemRecord; readonly text: SystemText } | undefined;
   readonly words: Messages;
   /** What `words` are about, where that is no money. */
   readonly kept?: KeptName;

@@ -20,6 +20,7 @@ import { useAbout } from '../base/about.ts';
 import type { LoadOwn } from '../base/about.ts';
 import { Shell, useActions, useApp, useScreen, useShell, useWords } from '../base/context.ts';
 import type { ShellContext } from '../base/context.ts';
+import { useWithSystem } from '../base/with-system.ts';
 import { useLate } from '../base/late.ts';
 import type { Load } from '../base/late.ts';
 import { mistakesIn } from '../../store/run/broken.ts';
@@ -36,7 +37,7 @@ const loadOwn: LoadOwn = async (...what) => (await import('../page/own.ts')).loa
 /** `map` is handed in, so that the first frame can put a still one in its place. */
 export function AppShell(props: { readonly shell: ShellContext; readonly map: ReactNode }) {
   const { map } = props;
-  const shell = useAbout(props.shell, loadOwn);
+  const shell = useAbout(useWithSystem(props.shell), loadOwn);
   return (
     <Shell value={shell}>
       <StripedPlace />

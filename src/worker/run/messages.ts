@@ -116,6 +116,8 @@ export type Study =
   | { readonly kind: 'no-step' }
   /** What the system on screen has come to at `time`, in the numbers that it tells of itself. */
   | { readonly kind: 'outcome'; readonly time: Micros }
+  /** Each reading is given as its JSON. */
+  | { readonly kind: 'readings'; readonly time: Micros; readonly readings: readonly string[] }
   /** How the run differs at `time` from the branch of this id, whose run is `run`. */
   | {
       readonly kind: 'differ';
@@ -156,6 +158,7 @@ export type Found =
   | ({ readonly kind: 'marks' } & Marks)
   | ({ readonly kind: 'step'; readonly question: number } & Stepped)
   | ({ readonly kind: 'differ' } & Comparison)
+  | { readonly kind: 'readings'; readonly values: Readonly<Record<string, number | null>> }
   | { readonly kind: 'outcome'; readonly numbers: Readonly<Record<string, number>> }
   /** The other run cannot be simulated, or what answers could not be fetched. */
   | { readonly kind: 'failed'; readonly of: Study['kind']; readonly detail: string };

@@ -3,7 +3,8 @@
  * was, and how another run stands at the same moment. Fetched with the first such question. Long ways
  * are gone in slices; nothing here touches the run on screen.
  */
-import { BUILT_IN_SYSTEMS } from '../../engine/internal.ts';
+import { BUILT_IN_SYSTEMS, evaluate } from '../../engine/internal.ts';
+import type { Reading } from '../../engine/internal.ts';
 import type { Micros, Run, Simulation } from '../../engine/index.ts';
 import { differences } from './differences.ts';
 import { createSimulation } from './judged.ts';
@@ -89,6 +90,7 @@ export class Scholar {
   private *answer(study: Exclude<Study, Of<'no-step'>>): Work {
     if (study.kind === 'marks') this.mark(study);
     else if (study.kind === 'outcome') this.sumUp(study);
+    else if (study.kind === 'readings') this.read(study);
     else if (study.kind === 'differ') yield* this.differ(study);
     else if (study.direction < 0) {
       const at = nextStep(stepsOf(this.host.ahead)[study.by], study.from, -1);
@@ -115,6 +117,15 @@ export class Scholar {
     const { name } = simulation.scenario;
     const system = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === name);
     if (system) this.tell({ kind, numbers: system.told(simulation) });
+  }
+
+  private read({ kind, time, readings }: Of<'readings'>): void {
+    const { host } = this;
+    const simulation = host.at(Math.min(time, host.ahead.now));
+    const values = readings.map(
+      (json) => [json, evaluate(JSON.parse(json) as Reading, simulation).value] as const,
+    );
+    this.tell({ kind, values: Object.fromEntries(values) });
   }
 
   private *stepOn(study: Of<'step'>): Work {

@@ -16,6 +16,6 @@ export const MERGING: System = {
   readings: READINGS,
   claims: CLAIMS,
   picture: {},
-  tries: TRIES,
+  oldTries: TRIES,
   told,
 };

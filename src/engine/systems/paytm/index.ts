@@ -10,6 +10,6 @@ export const PAYTM: System = {
   readings: READINGS,
   claims: CLAIMS,
   picture: { variant: 'wallet', strategy: 'later-wins' },
-  tries: TRIES,
+  oldTries: TRIES,
   told,
 };

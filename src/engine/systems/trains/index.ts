@@ -29,6 +29,6 @@ export const TRAINS: System = {
   readings: READINGS,
   claims: CLAIMS,
   picture: { variant: 'cut', strategy: 'wait' },
-  tries: TRIES,
+  oldTries: TRIES,
   told,
 };

@@ -38,7 +38,7 @@ export const UPI: System = {
   readings: READINGS,
   claims: CLAIMS,
   picture: { variant: 'cut' },
-  tries: TRIES,
+  oldTries: TRIES,
   told,
 };
 
@@ -58,6 +58,6 @@ export const UPI_EVENING: System = {
   readings: EVENING_READINGS,
   claims: EVENING_CLAIMS,
   picture: {},
-  tries: EVENING_TRIES,
+  oldTries: EVENING_TRIES,
   told,
 };

@@ -28,10 +28,10 @@ export function Panel(props: {
   const panel = useApp((state) => state.panel);
   // As it opened: it goes a moment after it was closed.
   const [modeless] = useState(() => isModeless(panel));
-  const { system, screen } = useShell();
+  const { runIndex, screen } = useShell();
   const headless = useApp((state) => state.embedded) || screen.getState().room;
   // A compared system's panel stands within the stage, which therefore cannot be made inert for it.
-  const [modal] = useState(() => !modeless && (headless || system !== undefined));
+  const [modal] = useState(() => !modeless && (headless || runIndex !== undefined));
   const covers = !modeless && !modal;
   const { before, left } = use(PanelBefore);
   const back = before.at(-1);
@@ -97,7 +97,7 @@ function Whose() {
   const { rules } = useWords();
   const mode = useApp(ruleNow);
   const beside = useApp(({ lanes, panel }) => lanes.length > 0 && isOfOneRun(panel));
-  const { system: n = 1, own } = useShell();
+  const { runIndex: n = 1, own } = useShell();
   const of = useApp(({ lanes }) => lanes.length + 1);
   const says = useLate(beside ? loadLaneWords : null);
   return (

@@ -81,7 +81,7 @@ export function Lanes({ says }: { readonly says: LaneMessages }) {
         </ul>
         <Hands says={says} />
         {apps.slice(1).map((each, i) => (
-          <Shell key={i} value={{ ...shell, app: each, system: i + 2 }}>
+          <Shell key={i} value={{ ...shell, app: each, runIndex: i + 2 }}>
             <Panels />
           </Shell>
         ))}

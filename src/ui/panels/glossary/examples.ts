@@ -18,7 +18,7 @@ export function openExample(shell: ShellContext, example: Example, watch: string
   if ('lesson' in example) {
     playerOf(app).start({ lesson: builtInLesson(example.lesson)!, step: example.step });
   } else if ('system' in example) {
-    const { tries } = GALLERY.find(({ scenario }) => scenario.name === example.system)!;
+    const { oldTries: tries } = GALLERY.find(({ scenario }) => scenario.name === example.system)!;
     const one = tries.find(({ id }) => id === example.try)!;
     app.actions.openStage(example.system);
     // A try starts from the system's own run, once the worker has it on screen.

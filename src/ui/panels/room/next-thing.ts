@@ -52,7 +52,7 @@ export function thingsToShow(app: App, screen: Screen): readonly Thing[] {
   if (state.beat !== null) return [afterThis(state)];
   const system = GALLERY[systemOf(state)];
   if (system)
-    return [...system.tries.map(({ id }): Thing => ({ kind: 'try', id })), afterThis(state)];
+    return [...system.oldTries.map(({ id }): Thing => ({ kind: 'try', id })), afterThis(state)];
   const isCut = slice.groups.length > 1;
   const wasCut = run.interventions.some(({ kind }) => kind === 'cut');
   const since = isCut ? (slice.cutSince ?? 0) : 0;
@@ -135,7 +135,9 @@ export function show(led: Pick<ShellContext, 'app' | 'screen'>, thing: Thing): v
       actions.play(true);
       return;
     case 'try': {
-      const wanted = GALLERY[systemOf(store.getState())]?.tries.find(({ id }) => id === thing.id);
+      const wanted = GALLERY[systemOf(store.getState())]?.oldTries.find(
+        ({ id }) => id === thing.id,
+      );
       if (wanted) showTry(led, wanted);
       return;
     }

@@ -70,7 +70,7 @@ function Told({ says, system, gallery }: Place) {
       <p className="panel-lead system-end">{numbers && linkTerms(told(numbers))}</p>
       <h3>{says.tries}</h3>
       <ol className="plain-list system-tries">
-        {system.tries.map((one) => (
+        {system.oldTries.map((one) => (
           <TryRow key={one.id} says={says} gallery={gallery} one={one} />
         ))}
       </ol>

@@ -25,7 +25,7 @@ export function useNumbers(wanted = true): Numbers | null {
 /** Somebody has chosen to see something else than what is spoken of. */
 function looksAway(scenario: Scenario, id: string | undefined): boolean {
   const system = GALLERY.find((one) => one.scenario.name === scenario.name);
-  const sight = system?.tries.find((one) => one.id === id)?.sight;
+  const sight = system?.oldTries.find((one) => one.id === id)?.sight;
   const { service, key } = lookedAt(scenario);
   return sight !== undefined && (sight.service !== service || sight.key !== key);
 }

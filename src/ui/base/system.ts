@@ -1,0 +1,57 @@
+/** The system on screen, its sentences, and the values of its readings. */
+import { useEffect, useMemo } from 'react';
+import { PLACEHOLDER, readingsIn } from '../../engine/internal.ts';
+import type { NamedReading } from '../../engine/internal.ts';
+import { count, rupees, shortTime } from '../../words/format.ts';
+import { useActions, useApp, useShell } from './context.ts';
+
+export type Values = Readonly<Record<string, number | null>>;
+
+const FORMATS: Readonly<Record<NamedReading['unit'], (value: number) => string>> = {
+  count,
+  rupees,
+  ms: (value) => shortTime(value * 1000),
+  // Rounded down, so that 100 % means all.
+  share: (value) => `${Math.floor(value * 100 + 1e-9)}\u00a0%`,
+};
+
+export const formatReading = ({ unit }: NamedReading, value: number | null): string =>
+  value === null ? '—' : FORMATS[unit](value);
+
+/** The values of the system's readings with these names, at the playhead. Null until all are measured. */
+export function useReadings(names: readonly string[]): Values | null {
+  const readings = useShell().system?.record.readings ?? {};
+  const { travel } = useActions();
+  const known = names.filter((name) => Object.hasOwn(readings, name));
+  const request = JSON.stringify(known.map((name) => [name, JSON.stringify(readings[name])]));
+  const entries = useMemo(() => JSON.parse(request) as [string, string][], [request]);
+  useEffect(() => {
+    if (entries.length === 0) return undefined;
+    const wanted = entries.map(([, json]) => json);
+    travel({ kind: 'readings', readings: wanted, wanted: true });
+    return () => travel({ kind: 'readings', readings: wanted, wanted: false });
+  }, [travel, entries]);
+  const measured = useApp(({ travels }) => travels?.readings);
+  return useMemo(
+    () =>
+      entries.every(([, json]) => measured?.[json] !== undefined)
+        ? Object.fromEntries(entries.map(([name, json]) => [name, measured![json]!]))
+        : null,
+    [entries, measured],
+  );
+}
+
+/** The system's sentence with this key, its readings filled in. Null if there is none, or it is not measured yet. */
+export function useSystemText(key: string | undefined): string | null {
+  const { system } = useShell();
+  const template =
+    key !== undefined && system && Object.hasOwn(system.text, key) && system.text[key];
+  const values = useReadings(template ? readingsIn(template) : []);
+  if (!template || !values) return null;
+  return template.replaceAll(PLACEHOLDER, (whole, name: string, one?: string, other?: string) => {
+    const value = values[name];
+    if (value === undefined) return whole;
+    const shown = formatReading(system.record.readings[name]!, value);
+    return one === undefined ? shown : `${shown} ${value === 1 ? one : other}`;
+  });
+}
