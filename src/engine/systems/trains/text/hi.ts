@@ -1,1 +1,9 @@
-export const text = {};
+export const text = {
+  // Story: name, tries and endings.
+
+  // Controls: choices, sliders, views and readings.
+
+  // Map: places, people, services, stages and calls.
+
+  // Claims.
+};
