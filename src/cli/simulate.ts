@@ -10,10 +10,9 @@ import {
 } from '../engine/index.ts';
 import type { Micros, Run, Scenario } from '../engine/index.ts';
 import {
-  COMMAND_LINE_SYSTEMS,
+  builtInSystem,
   COMMON_READINGS,
   expandCrowd,
-  namedReadings,
 } from '../engine/internal.ts';
 import type { Readings } from '../engine/internal.ts';
 import { ChromeTrace } from '../records/chrome-trace.ts';
@@ -43,7 +42,7 @@ export async function simulate(
   if (options.help) return `${simulateUsage(invocation)}\n`;
   const cli = CLI_WORDS[options.language];
   if (options.what === null) {
-    const all = [...BUILT_IN, ...COMMAND_LINE_SYSTEMS.map(({ scenario }) => expandCrowd(scenario))];
+    const all = BUILT_IN.map((one) => (builtInSystem(one.name) ? expandCrowd(one) : one));
     return options.json ? json(all.map(listed)) : listText(all, cli);
   }
   const chosen = chosenRun(options.what, options, cli);
@@ -132,9 +131,7 @@ function chosenRun(what: string, options: SimulateOptions, words: CliWords): Cho
   // What somebody saved goes on behind the story: up to there it is to be seen.
   const end = options.until ?? Math.max(scenario.value.duration, source.saved);
   const warnings = warningsOf(run, scenario.value, end, options, source, words);
-  const all = source.system
-    ? { ...COMMON_READINGS, ...source.system.readings }
-    : namedReadings(scenario.value.name);
+  const all = { ...COMMON_READINGS, ...(source.system ?? builtInSystem(scenario.value.name))?.readings };
   const known = Object.keys(all);
   const names = options.readings?.map((name) => choice(words, '--readings', name, known)) ?? known;
   const readings = Object.fromEntries(names.map((name) => [name, all[name]!]));

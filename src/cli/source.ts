@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { builtIn, builtInName, ENGINE_REVISION, resolveScenario } from '../engine/index.ts';
 import type { Micros, Problem, Run } from '../engine/index.ts';
-import { commandLineSystem, isSystem } from '../engine/internal.ts';
+import { isSystem } from '../engine/internal.ts';
 import type { SystemRecord } from '../engine/internal.ts';
 import { decoded } from '../files/decode.ts';
 import { BYTES_MAX, TOO_LONG, lineOfField, readRunFile } from '../files/run-file.ts';
@@ -23,7 +23,7 @@ export interface Warning {
 
 export interface Source {
   readonly run: Run;
-  /** Of a system's file, or one that only the command line lists; the run is that of its scenario. */
+  /** Of a system's file; the run is that of its scenario. */
   readonly system?: SystemRecord;
   /** Of the text itself. */
   readonly warnings: readonly Warning[];
@@ -49,9 +49,6 @@ export function sourceRun(what: string, words: CliWords): Source {
   // A file called `Mumbai` is not the built-in `mumbai`.
   const name = builtIn(what) || !existsSync(what) ? builtInName(what) : undefined;
   if (name !== undefined) return { run: firstRun(name), ...nowhere };
-  const system = commandLineSystem(what);
-  if (system && (system.scenario.name === what || !existsSync(what)))
-    return { run: firstRun(system.scenario), system, ...nowhere };
   if (what.includes('#') || /^\d+\.[A-Za-z0-9_-]*$/.test(what)) {
     const link = decodeLink(what);
     if (!link.ok) throw new UsageError(`${shortened(what)}: ${problemLine(words, link.problem)}`);

@@ -1,8 +1,9 @@
 /** `systems`: what each system claims to show, beside what its runs come to. */
 import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { ALL_SYSTEMS, releasedUnit, runName } from '../engine/internal.ts';
+import { BUILT_IN_SYSTEMS, loadText, releasedUnit, runName } from '../engine/internal.ts';
 import type { Borne, Claim } from '../engine/index.ts';
+import type { SystemRecord, SystemText } from '../engine/internal.ts';
 import { systemText } from '../files/system-file.ts';
 import { CLI_WORDS } from '../words/cli/index.ts';
 import type { CliWords } from '../words/cli/index.ts';
@@ -41,7 +42,7 @@ export async function systems(
     throw new UsageError(words.usage.oneScenario({ given: positionals.join(', ') }));
   const runs = whole(words, '--runs', values.runs ?? String(RUNS), 1, RUNS_MAX);
   const from = whole(words, '--from', values.from ?? '1', 0, Number.MAX_SAFE_INTEGER - runs);
-  const names = ALL_SYSTEMS.map(({ scenario }) => scenario.name);
+  const names = BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name);
   const [what] = positionals;
   const isFile =
     what !== undefined && !names.includes(what) && (existsSync(what) || /[./\\]/.test(what));
@@ -49,7 +50,7 @@ export async function systems(
   const asked = file || what === undefined ? null : choice(words, 'systems', what, names);
   const chosen = file
     ? [file.system]
-    : ALL_SYSTEMS.filter(({ scenario }) => asked === null || scenario.name === asked);
+    : BUILT_IN_SYSTEMS.filter(({ scenario }) => asked === null || scenario.name === asked);
   const warnings = file?.warnings.map(({ place, text }) =>
     words.warnings.line({ text: place + text }),
   );
@@ -63,15 +64,14 @@ export async function systems(
   const rows: Row[] = [];
   for (const system of chosen) {
     const { name } = system.scenario;
+    const text = file ? { ...system.text?.en, ...system.text?.[language] } : await loadText(name, language);
     for (const { claim, borne } of await claimsOf(system, from, runs)) {
       const { id, range, mean } = claim;
-      // A file's claim may have been changed under its id, so the built-in sentence is not used.
-      const says = file ? `${id} (${claim.reading})` : (words.claims[name]?.[id] ?? id);
       rows.push({
         system: name,
         id,
         run: runName(system, claim),
-        says,
+        says: text[`claim.${id}`] ?? labelOf(claim, text),
         unit: releasedUnit(system.readings[claim.reading]!),
         range,
         ...(mean && { meanRange: mean }),
@@ -85,6 +85,16 @@ export async function systems(
     code: rows.every(({ holds }) => holds) ? 0 : 1,
     complaint,
   };
+}
+
+/** For a claim without a sentence: its reading's label, with its strategy and variant. */
+function labelOf({ reading, strategy, variant }: SystemRecord['claims'][number], text: SystemText): string {
+  const setup = [
+    strategy && (text[`choice.${strategy}`] ?? strategy),
+    variant && (text[`variant.${variant}`] ?? variant),
+  ].filter(Boolean);
+  const label = text[`reading.${reading}`] ?? reading;
+  return setup.length === 0 ? label : `${label} (${setup.join(', ')})`;
 }
 
 function parsed(argv: readonly string[], words: CliWords) {

@@ -177,7 +177,7 @@ export type { Evidence } from './swarm/raft/evidence.ts';
 export { BREAKER, CHECKS } from './systems/upi/scenario.ts';
 export { borneOut } from './systems/borne-out.ts';
 export type { Borne } from './systems/borne-out.ts';
-export type { Deed, Try } from './systems/system.ts';
+export type { Deed, Try } from './systems/deprecated-story.ts';
 
 // Ways to pay that say yes first, and their bill.
 export { BATCH } from './data/clearing/record.ts';

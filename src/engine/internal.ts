@@ -2,12 +2,14 @@
 export { COMMON_READINGS, simulationFor, valuesOf } from './reading/evaluate.ts';
 export type { Readings } from './reading/types.ts';
 export { expandCrowd } from './scenario/crowd.ts';
-export { ALL_SYSTEMS, COMMAND_LINE_SYSTEMS, commandLineSystem } from './systems/command-line.ts';
 export { releasedUnit, runName } from './systems/deprecated.ts';
-export { BUILT_IN_SYSTEMS, namedReadings } from './systems/index.ts';
+export { BUILT_IN_SYSTEMS, builtInSystem } from './systems/index.ts';
 export { distinct, measureClaims, runOf } from './systems/runs.ts';
 export { isSystem, parseSystem, respelledSystem } from './systems/schema.ts';
-export type { Claim, System, SystemRecord } from './systems/system.ts';
+export { endingOf, readingsForEndings } from './systems/story.ts';
+export type { Action, Ending, Try } from './systems/story.ts';
+export { startingScenario } from './systems/system.ts';
+export type { Claim, SystemRecord } from './systems/system.ts';
 export { evaluate } from './reading/evaluate.ts';
 export type { NamedReading, Reading, Result } from './reading/types.ts';
 export { PLACEHOLDER, loadText, readingsIn } from './systems/text.ts';

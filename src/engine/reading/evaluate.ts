@@ -5,7 +5,7 @@ import type { Simulation } from '../scenario/simulation.ts';
 import { STRATEGY } from '../scenario/strategies.ts';
 import type { Run } from '../scenario/types.ts';
 import { MEASURES, OBSERVED, sum } from './measures.ts';
-import type { Measurement, OtherRun, Reading, Readings, Result } from './types.ts';
+import type { Measurement, Operand, OtherRun, Reading, Readings, Result } from './types.ts';
 
 /** Every scenario has these. */
 export const COMMON_READINGS: Readings = {
@@ -14,8 +14,10 @@ export const COMMON_READINGS: Readings = {
   p99: { measure: 'latency', percentile: 99, unit: 'ms' },
 };
 
-export const measurementsIn = (reading: Reading): readonly Measurement[] =>
-  'op' in reading ? reading.of.flatMap(measurementsIn) : [reading];
+export const measurementsIn = (reading: Operand): readonly Measurement[] => {
+  if (typeof reading === 'number') return [];
+  return 'op' in reading ? reading.of.flatMap(measurementsIn) : [reading];
+};
 
 export const isOfOtherRun = ({ strategy, mode }: OtherRun): boolean =>
   strategy !== undefined || mode !== undefined;
@@ -43,7 +45,8 @@ function under({ strategy, mode, ...own }: Measurement, { run, now }: Simulation
 }
 
 /** Changes nothing in the simulation. Throws for a `strategy` that its scenario does not have. */
-export function evaluate(reading: Reading, simulation: Simulation): Result {
+export function evaluate(reading: Operand, simulation: Simulation): Result {
+  if (typeof reading === 'number') return { value: reading, operations: [] };
   if (!('op' in reading)) {
     const run = isOfOtherRun(reading) ? under(reading, simulation) : simulation;
     return MEASURES[reading.measure](run, reading as never);
@@ -63,7 +66,8 @@ export function evaluate(reading: Reading, simulation: Simulation): Result {
         operations: operations.filter((id) => !ofOthers.has(id)),
       };
     case 'min':
-      return parts[values.indexOf(Math.min(...values))]!;
+    case 'max':
+      return parts[values.indexOf(Math[reading.op](...values))]!;
     case 'ratio':
       return { value: others[0] === 0 ? null : first / others[0]!, operations };
   }

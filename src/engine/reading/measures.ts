@@ -13,6 +13,7 @@ import { invariantsOf } from '../scenario/invariants-of.ts';
 import { kindsAmong } from '../scenario/kinds.ts';
 import { moneyIn, openIn } from '../scenario/money.ts';
 import type { Simulation } from '../scenario/simulation.ts';
+import { partitionTime } from './minority.ts';
 import { keysOf, latencyOf, matches, operationsOf, timeOf } from './select.ts';
 import type { DiscrepancyFilter, Filter, KeyFilter, Measure, Moment } from './types.ts';
 import type { Parameters, ReplicaFilter, Result } from './types.ts';
@@ -112,6 +113,10 @@ export const MEASURES: {
     const payments = finished(run, filter).filter((one) => amountOf(one) !== 0);
     return result(sum(payments.map(amountOf)), payments);
   },
+  keys(run, filter) {
+    const all = operationsOf(run, filter);
+    return result(new Set(all.map(({ service, op }) => `${service}/${op.key}`)).size, all);
+  },
   latency(run, filter) {
     const ok = finished(run, filter).filter(({ outcome }) => outcome === 'ok');
     const time = quantile(Float64Array.from(ok, latencyOf).sort(), filter.percentile / 100);
@@ -165,6 +170,12 @@ export const MEASURES: {
     const { flows } = run;
     return counted(finished(run, filter).filter(({ id }) => flows?.inquiry(id)?.told === null));
   },
+  resolutionTime(run, filter) {
+    const last = finished(run, filter).at(-1);
+    const inquiry = last && run.flows?.inquiry(last.id);
+    const knownAt = inquiry?.told ? inquiry.seen!.at : (last?.finishedAt ?? NaN);
+    return longest(last ? [last] : [], ({ invokedAt }) => knownAt - invokedAt);
+  },
   prepared(run, filter) {
     const money = moneyIn(run);
     if (!money) return result(null);
@@ -202,12 +213,12 @@ export const MEASURES: {
     );
     return result(counts.length === 0 ? null : counts.reduce((a, b) => Math.max(a, b)));
   },
-  replicas(run, { holding, ...filter }) {
-    const alike = contents(run, filter).filter(({ data, shown }) =>
-      typeof holding === 'number'
-        ? data === holding
-        : shown?.items.join('\n') === holding.join('\n'),
-    );
+  replicas(run, { holding, containing = [], ...filter }) {
+    const alike = contents(run, filter).filter(({ data, shown }) => {
+      const text = shown?.items.join('\n');
+      if (!containing.every((part) => text?.includes(part))) return false;
+      return typeof holding === 'object' ? text === holding.join('\n') : (holding ?? data) === data;
+    });
     return result(alike.length);
   },
 
@@ -226,6 +237,11 @@ export const MEASURES: {
     return { value: rupeesOf(found), operations };
   },
   covered: (run, filter) => result(billOf(run, accounts(run, filter)).covered),
+  postingDelay(run, filter) {
+    const { found, operations } = discrepancies(run, { ...filter, kind: 'late' });
+    const delays = found.map(({ paidAt, payments }) => (paidAt! - payments[0]!.at) / 1000);
+    return { value: found.length === 0 ? null : delays.reduce((a, b) => Math.max(a, b)), operations };
+  },
   moneyCreated: (run) => result(moneyIn(run)?.made ?? null),
   breaches(run, { invariant }) {
     const found = invariantsOf(run, run.measures(), null).find(({ name }) => name === invariant);
@@ -233,5 +249,6 @@ export const MEASURES: {
   },
 
   convergenceTime: (run, { since }) => result(msSince(run, since, run.measures().convergedAt)),
+  partitionTime: (run) => result(partitionTime(run) / 1000),
   elapsed: (run, { since }) => result(msSince(run, since, run.now)),
 };

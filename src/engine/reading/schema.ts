@@ -59,6 +59,7 @@ const filter = {
   stage: names,
   calls: optional(list(word, LIMITS.settings, 1)),
   offline: optional(v.boolean()),
+  minority: optional(v.boolean()),
 };
 const kind = optional(
   v.picklist(['overdraft', 'lost', 'declined', 'unposted', 'unacknowledged', 'late']),
@@ -82,18 +83,18 @@ function readingWith(more: v.ObjectEntries) {
     ...taking(['prepared'], { ...filter, participant: names }),
     ...taking(['completionTime'], { ...filter, since: moment }),
     ...taking(['stored', 'siblings'], replicas),
-    ...taking(['replicas'], { ...replicas, holding: v.union([amount, list(text, LIMITS.keys)]) }),
+    ...taking(['replicas'], { ...replicas, holding: optional(v.union([amount, list(text, LIMITS.keys)])), containing: optional(list(text, LIMITS.keys, 1)) }),
     ...taking(['discrepancies', 'discrepancyAmount'], { ...keys, kind, above: optional(amount) }),
-    ...taking(['covered'], keys),
-    ...taking(['moneyCreated'], {}),
+    ...taking(['covered', 'postingDelay'], keys),
+    ...taking(['moneyCreated', 'partitionTime'], {}),
     ...taking(['breaches'], { invariant: v.picklist(COUNTED_INVARIANTS) }),
     ...taking(['convergenceTime', 'elapsed'], { since: moment }),
   ] as v.VariantOptions<'measure'>);
   const parts = (most: number) =>
-    v.pipe(v.array(v.lazy(() => part)), v.minLength(2), v.maxLength(most));
+    v.pipe(v.array(v.lazy((data) => (typeof data === 'number' ? amount : part))), v.minLength(2), v.maxLength(most));
   const operation = v.variant(
     'op',
-    ['plus', 'minus', 'min', 'ratio'].map((op) =>
+    ['plus', 'minus', 'min', 'max', 'ratio'].map((op) =>
       v.strictObject({ op: v.literal(op), of: parts(op === 'ratio' ? 2 : MEASURES_MAX), ...more }),
     ),
   );

@@ -6,6 +6,7 @@ import { amountOf } from '../scenario/bill.ts';
 import { wasOffline } from '../scenario/bill-seen.ts';
 import { paymentsIn } from '../scenario/money.ts';
 import type { Simulation } from '../scenario/simulation.ts';
+import { minorityIn } from './minority.ts';
 import type { Filter, Moment, Names, ReplicaFilter } from './types.ts';
 
 const fits = (name: string, id: string): boolean =>
@@ -35,12 +36,13 @@ const payeeOf = ({ op }: OperationRecord): string | undefined =>
 /** In the order of invocation, open ones included. */
 export function operationsOf(simulation: Simulation, filter: Filter): OperationRecord[] {
   const { scenario, flows } = simulation;
-  const { operation, outcome, reason, within, above, stage, calls, offline } = filter;
+  const { operation, outcome, reason, within, above, stage, calls, offline, minority } = filter;
   const from = timeOf(filter.from ?? 0, simulation);
   const to = timeOf(filter.to ?? Infinity, simulation);
   const stages = new Map(stage ? paymentsIn(simulation).map((one) => [one.id, one.stage]) : []);
   const succeeded = ({ id }: OperationRecord, call: string): boolean =>
     flows?.way(id).some(({ act, answer }) => act === call && answer?.yes) ?? false;
+  const isCutOff = minority === undefined ? null : minorityIn(simulation);
   return simulation.history.filter(
     (one) =>
       one.invokedAt >= from &&
@@ -58,7 +60,8 @@ export function operationsOf(simulation: Simulation, filter: Filter): OperationR
       (within === undefined || (one.outcome !== null && latencyOf(one) <= within)) &&
       (above === undefined || amountOf(one) > above) &&
       (!calls || calls.every((call) => succeeded(one, call))) &&
-      (offline === undefined || wasOffline(one) === offline),
+      (offline === undefined || wasOffline(one) === offline) &&
+      (!isCutOff || isCutOff(one) === minority),
   );
 }
 

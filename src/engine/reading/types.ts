@@ -38,6 +38,8 @@ export interface Filter extends ReplicaFilter {
   readonly calls?: readonly string[];
   /** Approved by a card terminal without the issuer. */
   readonly offline?: boolean;
+  /** Sent to a host that cuts had left on a side without a majority of all hosts. */
+  readonly minority?: boolean;
 }
 
 /** The measures that take a `Filter` and nothing else. */
@@ -47,6 +49,7 @@ export const OPERATION_MEASURES = [
   'unanswered',
   'availability',
   'amount',
+  'keys',
   'age',
   'staleReads',
   'staleness',
@@ -57,6 +60,7 @@ export const OPERATION_MEASURES = [
   'inProgress',
   'pending',
   'posted',
+  'resolutionTime',
 ] as const;
 
 /** Those that `breaches` counts. The ones about accounts have measures of their own. */
@@ -74,10 +78,15 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
   completionTime: Filter & { readonly since: Moment };
   stored: ReplicaFilter;
   siblings: ReplicaFilter;
-  replicas: ReplicaFilter & { readonly holding: number | readonly string[] };
+  replicas: ReplicaFilter & {
+    readonly holding?: number | readonly string[];
+    readonly containing?: readonly string[];
+  };
   discrepancies: DiscrepancyFilter;
   discrepancyAmount: DiscrepancyFilter;
   covered: KeyFilter;
+  postingDelay: KeyFilter;
+  partitionTime: unknown;
   moneyCreated: unknown;
   breaches: { readonly invariant: (typeof COUNTED_INVARIANTS)[number] };
   convergenceTime: { readonly since: Moment };
@@ -98,8 +107,10 @@ export type Measurement = {
 
 export type Reading =
   | Measurement
-  | { readonly op: 'plus' | 'minus' | 'min'; readonly of: readonly Reading[] }
-  | { readonly op: 'ratio'; readonly of: readonly [Reading, Reading] };
+  | { readonly op: 'plus' | 'minus' | 'min' | 'max'; readonly of: readonly Operand[] }
+  | { readonly op: 'ratio'; readonly of: readonly [Operand, Operand] };
+
+export type Operand = Reading | number;
 
 export const UNITS = ['count', 'share', 'ms', 'rupees'] as const;
 

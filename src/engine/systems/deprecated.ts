@@ -4,6 +4,8 @@ import { isObserved } from '../reading/evaluate.ts';
 import type { NamedReading } from '../reading/types.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import type { Run, Scenario } from '../scenario/types.ts';
+import { TOLD, releasedTry } from './deprecated-story.ts';
+import type { Told, Try } from './deprecated-story.ts';
 import { BUILT_IN_SYSTEMS } from './index.ts';
 import { distinct, runOf, startOf, valueOf } from './runs.ts';
 import type * as record from './system.ts';
@@ -23,8 +25,9 @@ export interface Claimed {
   readonly unmeasured?: true;
 }
 
-export interface System extends Claimed, Pick<record.System, 'told'> {
-  readonly tries: readonly record.Try[];
+export interface System extends Claimed {
+  readonly tries: readonly Try[];
+  readonly told: Told;
   readonly picture: string;
 }
 
@@ -63,8 +66,8 @@ export function runName({ scenario }: record.SystemRecord, setup: record.Setup):
 export const releasedUnit = ({ unit }: NamedReading): Claim['unit'] =>
   unit === 'rupees' ? 'count' : unit;
 
-function released(system: record.System): System {
-  const { scenario, readings, picture, oldTries: tries, told } = system;
+function released(system: record.SystemRecord): System {
+  const { scenario, readings, preview: picture = {}, tries = [] } = system;
   const runs = distinct([...system.claims, picture]).map((setup) => {
     const { seed: _, engineRevision: __, ...run } = runOf(system, setup, 0);
     return [runName(system, setup), run] as const;
@@ -86,12 +89,16 @@ function released(system: record.System): System {
     scenario,
     runs: Object.fromEntries(runs),
     claims,
-    ...(!isObserved(Object.values(readings)) && { unmeasured: true }),
+    ...(!isObserved(system.claims.map(({ reading }) => readings[reading]!)) && { unmeasured: true }),
     picture: runName(system, picture),
-    tries,
-    told,
+    tries: tries.map(releasedTry),
+    told: TOLD[scenario.name]!,
   };
 }
 
+/** Later systems exist only as records. */
+const releasedSystems = (): System[] =>
+  BUILT_IN_SYSTEMS.filter(({ scenario }) => scenario.name in TOLD).map(released);
+
 /** @deprecated A system is a record of readings, variants and claims: see README.md. */
-export const SYSTEMS: readonly System[] = /* @__PURE__ */ BUILT_IN_SYSTEMS.map(released);
+export const SYSTEMS: readonly System[] = /* @__PURE__ */ releasedSystems();

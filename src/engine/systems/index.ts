@@ -1,16 +1,23 @@
-/** All systems, each a folder of its own. */
-import { COMMON_READINGS } from '../reading/evaluate.ts';
-import type { Readings } from '../reading/types.ts';
+/** The built-in systems, each in a folder of its name. */
 import { MERGING } from './merging/index.ts';
+import { MONSOON } from './monsoon-2023/index.ts';
 import { PAYTM } from './paytm/index.ts';
-import type { System } from './system.ts';
+import type { SystemRecord } from './system.ts';
 import { TRAINS } from './trains/index.ts';
-import { UPI, UPI_EVENING } from './upi/index.ts';
+import { UPI_EVENING } from './upi-evening/index.ts';
+import { UPI } from './upi/index.ts';
+import { WHATIF } from './whatif/index.ts';
 
-export const BUILT_IN_SYSTEMS: readonly System[] = [TRAINS, MERGING, UPI, UPI_EVENING, PAYTM];
+/** The gallery and the command line show this list. Links name its members by position: append only. */
+export const BUILT_IN_SYSTEMS: readonly SystemRecord[] = [
+  TRAINS,
+  MERGING,
+  UPI,
+  UPI_EVENING,
+  PAYTM,
+  WHATIF,
+  MONSOON,
+];
 
-/** The readings of the scenario with this name: the common ones, and those of its system. */
-export const namedReadings = (name: string): Readings => ({
-  ...COMMON_READINGS,
-  ...BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === name)?.readings,
-});
+export const builtInSystem = (name: string): SystemRecord | undefined =>
+  BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === name);

@@ -1,9 +1,13 @@
 /** What a system offers to try, and how it sums up a run. */
+import { allMet, readingsIn as readingsOfConditions } from '../lesson/conditions.ts';
 import type { Condition } from '../lesson/types.ts';
 import type { Micros } from '../model.ts';
+import { ms } from '../scenario/common.ts';
 import type { Intervention, Mode, Scenario, Setting } from '../scenario/types.ts';
+import { readingsIn } from './text.ts';
+import type { SystemText } from './text.ts';
 
-type Untimed<T> = T extends Intervention ? Omit<T, 'at'> : never;
+export type Untimed<T> = T extends Intervention ? Omit<T, 'at'> : never;
 
 /** Something that a user could do on the page. */
 export type Action =
@@ -31,6 +35,8 @@ export interface TryStep {
 export interface Ending {
   readonly if?: readonly Condition[];
   readonly say: string;
+  /** The next ending that holds is said after it. */
+  readonly continues?: true;
 }
 
 /** A demonstration that the page plays by itself, from an untouched run. */
@@ -43,7 +49,7 @@ export interface Try {
   /** The host that the map points at. */
   readonly host?: string;
   readonly steps: readonly TryStep[];
-  /** Looked at before the system's own. */
+  /** If none of them holds, the system's own are used. */
   readonly endings?: readonly Ending[];
 }
 
@@ -52,3 +58,36 @@ export interface Story {
   /** The first that holds sums up the run. */
   readonly endings?: readonly Ending[];
 }
+
+/** For writing a step in one line, with its time in milliseconds. */
+export const step = (after: number, action?: Action | null, say?: string): TryStep => ({
+  after: ms(after),
+  ...(action && { action }),
+  ...(say !== undefined && { say }),
+});
+
+export const pause = (after: number): TryStep => ({ after: ms(after), pause: true });
+
+/** The keys of the sentences that sum up a run with these values, after this try if there was one. */
+export function endingOf(
+  story: Story,
+  tried: Try | undefined,
+  values: Readonly<Record<string, number | null>>,
+): string[] {
+  const holding = [tried?.endings, story.endings]
+    .map((endings = []) => endings.filter((ending) => allMet(ending.if ?? [], values)))
+    .find((endings) => endings.length > 0);
+  const last = holding?.findIndex(({ continues }) => !continues) ?? -1;
+  return holding?.slice(0, last < 0 ? undefined : last + 1).map(({ say }) => say) ?? [];
+}
+
+/** The readings that `endingOf` and its sentences may need. */
+export const readingsForEndings = (
+  story: Story,
+  tried: Try | undefined,
+  text: SystemText,
+): string[] =>
+  [...(tried?.endings ?? []), ...(story.endings ?? [])].flatMap((ending) => [
+    ...readingsOfConditions(ending.if ?? []),
+    ...readingsIn(text[ending.say] ?? ''),
+  ]);

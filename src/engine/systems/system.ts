@@ -4,8 +4,7 @@
  */
 import type { Micros } from '../model.ts';
 import type { Filter, Readings } from '../reading/types.ts';
-import type { Intervention, Mode, Scenario, Setting } from '../scenario/types.ts';
-import type { Simulation } from '../scenario/simulation.ts';
+import type { Intervention, Scenario, Setting } from '../scenario/types.ts';
 import type { Controls } from './controls.ts';
 import type { Story } from './story.ts';
 import type { Language, SystemText } from './text.ts';
@@ -75,62 +74,20 @@ export const claimsOn =
       ...more,
     });
 
-/** A hand's act: whoever does it knows the moment. */
-export type HandAct = Intervention extends infer I
-  ? I extends Intervention
-    ? Omit<I, 'at'>
-    : never
-  : never;
-
-/** One thing that a hand could do on the page. */
-export type Deed =
-  | HandAct
-  /** All that is broken. */
-  | { readonly kind: 'repair' }
-  /** The same hands played again: under another rule, or with the data treated in another way. */
-  | { readonly kind: 'rule'; readonly mode: Mode }
-  | { readonly kind: 'strategy'; readonly name: string }
-  /** Model seconds in a second, until the try is over. */
-  | { readonly kind: 'speed'; readonly factor: number }
-  /** Nothing: the run does something by itself then. */
-  | { readonly kind: 'watch' };
-
-interface Step {
-  readonly after: Micros;
-  readonly deed: Deed;
-  /** What was said until now is over once this has come to something: the next sentence begins. */
-  readonly turns?: true;
-  /** In front of a room time stands here until the next press. */
-  readonly holds?: true;
-}
-
-/** Something to try, which the page can also show by itself. */
-export interface Try {
-  /** Names its sentences. */
-  readonly id: string;
-  /** In their order, each so long after the first. The network is whole before, and the rule its own. */
-  readonly steps: readonly Step[];
-  /** The host whose sign tells what comes of it. */
-  readonly look: string;
-  /** What signs and phones show meanwhile. */
-  readonly sight: NonNullable<Scenario['shown']>;
-  /** The moment of the run at which it begins: what the run does by itself is not to come in between. */
-  readonly from: Micros;
-}
-
 /** Plain JSON, so that it can be printed, edited and opened again. README.md describes each field. */
 export interface SystemRecord extends Story, Controls {
   readonly scenario: Scenario;
   readonly variants: Readonly<Record<string, Variant>>;
   readonly readings: Readings;
   readonly claims: readonly Claim[];
+  /** The scenario's timeline is only for claims and the preview: the page and `simulate` start without it. */
+  readonly freePlay?: true;
+  /** The run that the gallery's card plays. Absent: the scenario as it is. */
+  readonly preview?: Setup;
   /** A built-in system's text is loaded apart from its record, by `loadText`. */
   readonly text?: Partial<Record<Language, SystemText>>;
 }
 
-export interface System extends SystemRecord {
-  readonly picture: Setup;
-  readonly oldTries: readonly Try[];
-  /** What a run has come to so far: the numbers of its sentences, by name. */
-  readonly told: (simulation: Simulation) => Readonly<Record<string, number>>;
-}
+/** The scenario as the page and `simulate` start it. */
+export const startingScenario = ({ scenario, freePlay }: SystemRecord): Scenario =>
+  freePlay ? { ...scenario, timeline: [] } : scenario;

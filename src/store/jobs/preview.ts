@@ -4,7 +4,7 @@
  */
 import type { Micros } from '../../engine/index.ts';
 import { runOf } from '../../engine/internal.ts';
-import type { System } from '../../engine/internal.ts';
+import type { SystemRecord } from '../../engine/internal.ts';
 import { EngineClient } from '../../worker/run/client.ts';
 import { openWorker } from '../../worker/run/line.ts';
 import type { OpenLine } from '../../worker/run/line.ts';
@@ -24,12 +24,12 @@ const LASTS: Micros = 16_000_000;
 
 /** `still`: one moment of it, after the fault. Returns what ends it. */
 export function preview(
-  system: System,
+  system: SystemRecord,
   still: boolean,
   show: (now: Previewed) => void,
   openLine: OpenLine = openWorker,
 ): () => void {
-  const run = runOf(system, system.picture, OPENING_SEED);
+  const run = runOf(system, system.preview ?? {}, OPENING_SEED);
   const broken = typeof run.scenario === 'string' ? undefined : run.scenario.timeline[0]?.at;
   const from = Math.max(0, (broken ?? 0) - BEFORE);
   const until = from + LASTS;

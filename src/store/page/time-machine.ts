@@ -18,7 +18,6 @@ const NOTHING: Travels = {
   stepped: null,
   beside: null,
   comparison: null,
-  outcome: null,
   readings: null,
 };
 
@@ -44,8 +43,7 @@ export class TimeMachine {
   /** What is to be told of the run as it grows, and up to where that is known or asked for. */
   private marking: (Trip & { kind: 'marks' }) | null = null;
   private marked: Micros = -1;
-  /** Somebody is told what the system has come to, and of which moment that was asked last. */
-  private counting = false;
+  /** The moment for which readings were last requested. */
   private counted: Micros = -1;
   /** One entry for each request, so that a reading stays while any component wants it. */
   private readings: string[] = [];
@@ -89,12 +87,6 @@ export class TimeMachine {
         this.marked = -1;
         this.mark(this.state);
         return;
-      case 'outcome':
-        this.counting = trip.wanted;
-        this.counted = -1;
-        this.patch({ outcome: null });
-        this.count(this.state);
-        return;
       case 'readings':
         for (const reading of trip.readings) {
           if (trip.wanted) this.readings.push(reading);
@@ -137,16 +129,15 @@ export class TimeMachine {
     return this.state.branches.find((branch) => branch.id === id);
   }
 
-  /** What was found is of the run before. The outcome of the same system stays until it is told anew. */
+  /** What was found is of the run before. Readings of the same system stay until they are measured anew. */
   private forget(isSameSystem: boolean): void {
     this.stay();
     this.comparedAt = -1;
     this.marked = -1;
     this.counted = -1;
     const { travels } = this.state;
-    const outcome = isSameSystem ? (travels?.outcome ?? null) : null;
     const readings = isSameSystem ? (travels?.readings ?? null) : null;
-    if (travels) this.patch({ marks: null, stepped: null, comparison: null, outcome, readings });
+    if (travels) this.patch({ marks: null, stepped: null, comparison: null, readings });
   }
 
   private hear(found: Found): void {
@@ -157,9 +148,6 @@ export class TimeMachine {
         return;
       case 'step':
         this.arrive(found);
-        return;
-      case 'outcome':
-        if (this.counting) this.patch({ outcome: found.numbers });
         return;
       case 'readings':
         this.patch({ readings: found.values });
@@ -188,12 +176,10 @@ export class TimeMachine {
     const pause = playing ? WHILE_PLAYING * Math.max(1, speed.factor) : 0;
     const moved = Math.abs(playhead - this.counted);
     // On the way to another moment the numbers of the one before would pass for its own.
-    if (replaying !== null && this.state.travels?.outcome) this.patch({ outcome: null });
     if (replaying !== null && this.state.travels?.readings) this.patch({ readings: null });
     if (replaying !== null || (this.counted >= 0 && (moved === 0 || moved < pause))) return;
     this.counted = playhead;
     const { client } = this.parts.session;
-    if (this.counting) client.study({ kind: 'outcome', time: playhead });
     if (this.readings.length > 0)
       client.study({ kind: 'readings', time: playhead, readings: [...new Set(this.readings)] });
   }

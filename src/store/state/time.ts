@@ -9,8 +9,6 @@ export type Trip =
   /** From now on: how much happened between each of these moments and the next. */
   | { readonly kind: 'marks'; readonly edges: readonly Micros[] }
   | { readonly kind: 'no-marks' }
-  /** From now on, or no more: what the system on screen has come to. */
-  | { readonly kind: 'outcome'; readonly wanted: boolean }
   /** Adds readings, each as its JSON, to those that are kept up to date, or removes them. */
   | { readonly kind: 'readings'; readonly readings: readonly string[]; readonly wanted: boolean }
   /** To the next moment of that kind, or the last one before. */
@@ -34,8 +32,6 @@ export interface Travels {
   /** The branch that the run on screen is held beside, and how they differ as far as that is known. */
   readonly beside: number | null;
   readonly comparison: Comparison | null;
-  /** What the system on screen has come to, if somebody wants to know. */
-  readonly outcome: Readonly<Record<string, number>> | null;
   /** The values of the wanted readings at the playhead, by their JSON. */
   readonly readings: Readonly<Record<string, number | null>> | null;
 }

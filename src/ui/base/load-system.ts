@@ -1,11 +1,24 @@
 /** Finds the system that a scenario belongs to. Loaded on demand, because it holds every built-in record. */
-import { ALL_SYSTEMS, loadText } from '../../engine/internal.ts';
+import { BUILT_IN_SYSTEMS, builtInSystem, loadText } from '../../engine/internal.ts';
+import type { SystemText } from '../../engine/internal.ts';
+import { loadGallery } from '../../words/load-gallery.ts';
 import type { ShellContext } from './context.ts';
 
 export async function loadSystem(
   name: string,
   language: ShellContext['language'],
 ): Promise<ShellContext['system']> {
-  const record = ALL_SYSTEMS.find(({ scenario }) => scenario.name === name);
+  const record = builtInSystem(name);
   return record && { record, text: await loadText(name, language) };
+}
+
+export type Texts = Readonly<Record<string, SystemText>>;
+
+/** The text of every built-in scenario and system, by its name. */
+export async function loadTexts(language: ShellContext['language']): Promise<Texts> {
+  const texts = BUILT_IN_SYSTEMS.map(
+    async ({ scenario: { name } }) => [name, await loadText(name, language)] as const,
+  );
+  const [{ scenarios }, ...systems] = await Promise.all([loadGallery(language), ...texts]);
+  return { ...scenarios, ...Object.fromEntries(systems) };
 }

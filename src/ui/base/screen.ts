@@ -35,11 +35,18 @@ export interface Screen {
   readonly aim: Aim;
   /** The host whose sign tells what comes of what is being shown. */
   readonly look: string | null;
-  /**
-   * What a system shows by itself, by its id, and how often what is said of it has changed; `over`: it has been
-   * seen, and nothing was done since.
-   */
-  readonly showing: { readonly id: string; readonly turn: number; readonly over: boolean } | null;
+  /** The try that is playing, and the key of its latest caption; `over`: its ending is on screen. */
+  readonly showing: {
+    readonly id: string;
+    readonly say: string | null;
+    readonly over: boolean;
+  } | null;
+  /** Stands beside the caption; `name` is its accessible name. */
+  readonly captionButton: {
+    readonly label: string;
+    readonly name: string;
+    readonly press: () => void;
+  } | null;
   /** Who takes a clicker's presses in place of the run: a lesson. */
   readonly leader?: ((direction: 1 | -1) => void) | undefined;
   /** The open lesson has no bet, now or next, that the map could give away. */
@@ -77,6 +84,7 @@ export function createScreen(): StoreApi<Screen> {
     aim: { part: 'copy', host: null, fibre: null },
     look: null,
     showing: null,
+    captionButton: null,
     betSettled: false,
     storm: null,
     subject: null,

@@ -1,7 +1,7 @@
 /** The system on screen, its sentences, and the values of its readings. */
 import { useEffect, useMemo } from 'react';
 import { PLACEHOLDER, readingsIn } from '../../engine/internal.ts';
-import type { NamedReading } from '../../engine/internal.ts';
+import type { NamedReading, Readings } from '../../engine/internal.ts';
 import { count, rupees, shortTime } from '../../words/format.ts';
 import { useActions, useApp, useShell } from './context.ts';
 
@@ -22,7 +22,7 @@ export const formatReading = ({ unit }: NamedReading, value: number | null): str
 export function useReadings(names: readonly string[]): Values | null {
   const readings = useShell().system?.record.readings ?? {};
   const { travel } = useActions();
-  const known = names.filter((name) => Object.hasOwn(readings, name));
+  const known = [...new Set(names)].filter((name) => Object.hasOwn(readings, name));
   const request = JSON.stringify(known.map((name) => [name, JSON.stringify(readings[name])]));
   const entries = useMemo(() => JSON.parse(request) as [string, string][], [request]);
   useEffect(() => {
@@ -47,11 +47,15 @@ export function useSystemText(key: string | undefined): string | null {
   const template =
     key !== undefined && system && Object.hasOwn(system.text, key) && system.text[key];
   const values = useReadings(template ? readingsIn(template) : []);
-  if (!template || !values) return null;
+  return template && values ? filled(template, system.record.readings, values) : null;
+}
+
+/** A placeholder that names no reading stays as it is. */
+export function filled(template: string, readings: Readings, values: Values): string {
   return template.replaceAll(PLACEHOLDER, (whole, name: string, one?: string, other?: string) => {
     const value = values[name];
     if (value === undefined) return whole;
-    const shown = formatReading(system.record.readings[name]!, value);
+    const shown = formatReading(readings[name]!, value);
     return one === undefined ? shown : `${shown} ${value === 1 ? one : other}`;
   });
 }

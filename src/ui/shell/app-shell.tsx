@@ -117,7 +117,7 @@ function EndPlace() {
 }
 
 const loadPlate: Load<ComponentType> = async () =>
-  (await import('../page/system/system-plate.tsx')).SystemPlate;
+  (await import('../page/system/story.tsx')).Story;
 
 /** Only over another map than the opening's: the others know what can be tried with them. */
 function SystemPlace() {

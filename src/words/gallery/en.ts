@@ -9,6 +9,8 @@ export const en = {
   ofSystem: (p: { name: string }) => `${p.name}: Try it`,
   show: 'Show me',
   showThis: (p: { title: string }) => `Show me: ${p.title}`,
+  skip: 'Skip ahead',
+  nextTry: 'Next try',
   /** While it is shown. */
   shown: (p: { title: string; see: string }) =>
     `${p.title}${p.title.endsWith('?') ? '' : '.'} ${p.see}`,
@@ -17,6 +19,25 @@ export const en = {
   measured: 'Measured here',
   scripted: 'The wallet, with a scripted partition',
   all: 'All systems',
+  /** The built-in scenarios that are no system. */
+  scenarios: {
+ "mumbai": {
+  "name": "Mumbai",
+  "summary": "Five data centres, one replica in each. Two phones share a wallet."
+ },
+ "mumbai-island-cut": {
+  "name": "Mumbai: South Mumbai is cut off",
+  "summary": "Ten customers share five wallets. A network partition cuts South Mumbai off from 10 s to 30 s."
+ },
+ "india": {
+  "name": "India",
+  "summary": "Mumbai, Delhi and Bengaluru with three replicas each. A phone in every city and one in Indore."
+ },
+ "india-dc-cut": {
+  "name": "India: Delhi is cut off",
+  "summary": "Twelve customers whose wallets are used from every city. A network partition cuts Delhi off from 10 s to 30 s."
+ }
+} as Readonly<Record<string, { readonly name: string; readonly summary: string }>>,
 };
 
 /** What every language must provide: a missing key or parameter does not compile. */

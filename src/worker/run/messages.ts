@@ -114,8 +114,6 @@ export type Study =
     }
   /** The step that is looked for is not wanted any more. */
   | { readonly kind: 'no-step' }
-  /** What the system on screen has come to at `time`, in the numbers that it tells of itself. */
-  | { readonly kind: 'outcome'; readonly time: Micros }
   /** Each reading is given as its JSON. */
   | { readonly kind: 'readings'; readonly time: Micros; readonly readings: readonly string[] }
   /** How the run differs at `time` from the branch of this id, whose run is `run`. */
@@ -159,7 +157,6 @@ export type Found =
   | ({ readonly kind: 'step'; readonly question: number } & Stepped)
   | ({ readonly kind: 'differ' } & Comparison)
   | { readonly kind: 'readings'; readonly values: Readonly<Record<string, number | null>> }
-  | { readonly kind: 'outcome'; readonly numbers: Readonly<Record<string, number>> }
   /** The other run cannot be simulated, or what answers could not be fetched. */
   | { readonly kind: 'failed'; readonly of: Study['kind']; readonly detail: string };
 

@@ -3,7 +3,7 @@
  * was, and how another run stands at the same moment. Fetched with the first such question. Long ways
  * are gone in slices; nothing here touches the run on screen.
  */
-import { BUILT_IN_SYSTEMS, evaluate } from '../../engine/internal.ts';
+import { evaluate } from '../../engine/internal.ts';
 import type { Reading } from '../../engine/internal.ts';
 import type { Micros, Run, Simulation } from '../../engine/index.ts';
 import { differences } from './differences.ts';
@@ -89,7 +89,6 @@ export class Scholar {
 
   private *answer(study: Exclude<Study, Of<'no-step'>>): Work {
     if (study.kind === 'marks') this.mark(study);
-    else if (study.kind === 'outcome') this.sumUp(study);
     else if (study.kind === 'readings') this.read(study);
     else if (study.kind === 'differ') yield* this.differ(study);
     else if (study.direction < 0) {
@@ -109,14 +108,6 @@ export class Scholar {
     const steps = this.marked.steps.read(ahead);
     const known = Math.min(ahead.now, tape.frontier);
     this.tell({ kind, edges, known, counts: countsOf(steps, edges, known) });
-  }
-
-  private sumUp({ kind, time }: Of<'outcome'>): void {
-    const { host } = this;
-    const simulation = host.at(Math.min(time, host.ahead.now));
-    const { name } = simulation.scenario;
-    const system = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === name);
-    if (system) this.tell({ kind, numbers: system.told(simulation) });
   }
 
   private read({ kind, time, readings }: Of<'readings'>): void {

@@ -1,27 +1,18 @@
-/** The built-in scenarios. Links name them by position: append only, never reorder or remove. */
-import { merging } from '../../systems/merging/scenario.ts';
-import { paytm } from '../../systems/paytm/scenario.ts';
-import { trains } from '../../systems/trains/scenario.ts';
-import { upi, upiEvening } from '../../systems/upi/scenario.ts';
+/** The built-in scenarios. Links name them by position, so a new one goes at the end of the list of systems. */
+import { BUILT_IN_SYSTEMS } from '../../systems/index.ts';
+import { startingScenario } from '../../systems/system.ts';
 import type { Scenario } from '../types.ts';
 import { indiaDcCut } from './india-dc-cut.ts';
 import { india } from './india.ts';
 import { mumbaiIslandCut } from './mumbai-island-cut.ts';
 import { mumbai } from './mumbai.ts';
 
-/** What its claims are measured by happens in their runs; here it is left to hands. */
-const atHand = (system: Scenario): Scenario => ({ ...system, timeline: [] });
-
 export const BUILT_IN: readonly Scenario[] = [
   mumbai,
   mumbaiIslandCut,
   india,
   indiaDcCut,
-  atHand(trains),
-  atHand(merging),
-  upi,
-  upiEvening,
-  atHand(paytm),
+  ...BUILT_IN_SYSTEMS.map(startingScenario),
 ];
 
 /** The built-in scenario of that name, or undefined. Shared: clone before changing it. */

@@ -1,10 +1,10 @@
-import type { System } from '../system.ts';
+import type { SystemRecord } from '../system.ts';
 import { CLAIMS, READINGS } from './claims.ts';
 import { BACKWARDS } from './people.ts';
 import { merging, timelineWith } from './scenario.ts';
-import { TRIES, told } from './shown.ts';
+import { STORY, STORY_READINGS } from './story.ts';
 
-export const MERGING: System = {
+export const MERGING: SystemRecord = {
   scenario: merging,
   variants: {
     likes: { only: { service: 'likes' } },
@@ -13,9 +13,8 @@ export const MERGING: System = {
     seats: { only: { service: 'seats' } },
     'one-city': { only: { service: 'seats', site: 'mumbai' } },
   },
-  readings: READINGS,
+  readings: { ...READINGS, ...STORY_READINGS },
   claims: CLAIMS,
-  picture: {},
-  oldTries: TRIES,
-  told,
+  freePlay: true,
+  ...STORY,
 };

@@ -16,7 +16,7 @@ const orders = { ...cutOff, service: 'orders-*' };
 const atLimit = { reason: 'partition-limit' } as const;
 const overdrafts = { measure: 'discrepancies', kind: 'overdraft', unit: 'count' } as const;
 const lost = { measure: 'discrepancies', kind: 'lost', unit: 'count' } as const;
-const rupees = { measure: 'discrepancyAmount', unit: 'count' } as const;
+const rupees = { measure: 'discrepancyAmount', unit: 'rupees' } as const;
 const crowd = { key: `${WALLET}-*` };
 
 const ratio = (part: Reading, whole: Reading) =>
@@ -37,7 +37,7 @@ export const READINGS = {
   'family-paid': paidBy('kabir', 'divya'),
   'divya-paid': paidBy('divya'),
   'kabir-paid': paidBy('kabir'),
-  'family-balance': { measure: 'stored', key: WALLET, unit: 'count' },
+  'family-balance': { measure: 'stored', key: WALLET, unit: 'rupees' },
   'family-lost-rupees': { ...rupees, kind: 'lost', key: WALLET },
   overdrafts,
   'overdrafts-beyond-limit': { ...overdrafts, above: LIMIT },

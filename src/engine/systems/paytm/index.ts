@@ -1,15 +1,15 @@
-import type { System } from '../system.ts';
+import type { SystemRecord } from '../system.ts';
 import { CLAIMS, READINGS } from './claims.ts';
 import { paytm } from './scenario.ts';
-import { TRIES, told } from './shown.ts';
+import { STORY, STORY_READINGS } from './story.ts';
 
-export const PAYTM: System = {
+export const PAYTM: SystemRecord = {
   scenario: paytm,
   // Cards and NEFT are the same whatever the wallet does.
   variants: { wallet: { only: { service: 'wallet' } } },
-  readings: READINGS,
+  readings: { ...READINGS, ...STORY_READINGS },
   claims: CLAIMS,
-  picture: { variant: 'wallet', strategy: 'later-wins' },
-  oldTries: TRIES,
-  told,
+  preview: { variant: 'wallet', strategy: 'later-wins' },
+  freePlay: true,
+  ...STORY,
 };

@@ -1,9 +1,9 @@
 import { ms } from '../../scenario/common.ts';
 import type { Intervention } from '../../scenario/types.ts';
-import type { System } from '../system.ts';
+import type { SystemRecord } from '../system.ts';
 import { CLAIMS, READINGS } from './claims.ts';
 import { CONTROL, announcer, trains } from './scenario.ts';
-import { TRIES, told } from './shown.ts';
+import { STORY, STORY_READINGS } from './story.ts';
 
 const announce = (at: number, client: string, platform: number): Intervention => ({
   kind: 'invoke',
@@ -12,7 +12,7 @@ const announce = (at: number, client: string, platform: number): Intervention =>
   act: { kind: 'change', key: 'platform', change: { kind: 'set', amount: platform } },
 });
 
-export const TRAINS: System = {
+export const TRAINS: SystemRecord = {
   scenario: trains,
   variants: {
     whole: { timeline: [] },
@@ -26,9 +26,9 @@ export const TRAINS: System = {
     },
     control: { timeline: trains.timeline.map((act) => ({ ...act, fibres: [CONTROL] })) },
   },
-  readings: READINGS,
+  readings: { ...READINGS, ...STORY_READINGS },
   claims: CLAIMS,
-  picture: { variant: 'cut', strategy: 'wait' },
-  oldTries: TRIES,
-  told,
+  preview: { variant: 'cut', strategy: 'wait' },
+  freePlay: true,
+  ...STORY,
 };

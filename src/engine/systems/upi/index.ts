@@ -1,9 +1,8 @@
 import { ms } from '../../scenario/common.ts';
-import { blockOf } from '../../scenario/one-way.ts';
-import type { System } from '../system.ts';
-import { CLAIMS, EVENING_CLAIMS, EVENING_READINGS, READINGS } from './claims.ts';
-import { ANSWERS_LOST, BANK_LINE, CUT, upi, upiEvening } from './scenario.ts';
-import { EVENING_TRIES, TRIES, pays, told } from './shown.ts';
+import type { SystemRecord } from '../system.ts';
+import { CLAIMS, READINGS } from './claims.ts';
+import { BANK_LINE, upi } from './scenario.ts';
+import { STORY, STORY_READINGS, pays } from './story.ts';
 
 const PAID_AT = ms(3000);
 const payment = { ...pays('meera', 'divya'), at: PAID_AT };
@@ -24,7 +23,7 @@ const crashLeader = {
   restartAfter: ms(20_000),
 };
 
-export const UPI: System = {
+export const UPI: SystemRecord = {
   scenario: upi,
   variants: {
     cut: { timeline: [{ kind: 'cut', at: PAID_AT - 1, fibres: BANK_LINE }, payment] },
@@ -35,29 +34,8 @@ export const UPI: System = {
       timeline: [payment, { kind: 'crash', at: PAID_AT + ms(20), host: ALONE }],
     },
   },
-  readings: READINGS,
+  readings: { ...READINGS, ...STORY_READINGS },
   claims: CLAIMS,
-  picture: { variant: 'cut' },
-  oldTries: TRIES,
-  told,
-};
-
-const { pairs } = blockOf(upi, ANSWERS_LOST);
-
-export const UPI_EVENING: System = {
-  scenario: upiEvening,
-  variants: {
-    whole: { timeline: [] },
-    'answers-lost': {
-      timeline: [
-        { kind: 'block', at: CUT.from, pairs },
-        { kind: 'unblock', at: CUT.to, pairs },
-      ],
-    },
-  },
-  readings: EVENING_READINGS,
-  claims: EVENING_CLAIMS,
-  picture: {},
-  oldTries: EVENING_TRIES,
-  told,
+  preview: { variant: 'cut' },
+  ...STORY,
 };

@@ -37,7 +37,7 @@ const CABLES: readonly (readonly [a: string, b: string, time: number])[] = [
 
 const SWITCH = ['mumbai', 'hyderabad', 'chennai'] as const;
 export const BANKS = ['mumbai', 'delhi', 'bengaluru'] as const;
-type BankCity = (typeof BANKS)[number];
+export type BankCity = (typeof BANKS)[number];
 
 export const bankOf = (city: BankCity): string => `bank-${city}`;
 const machinesOf = (bank: string): string[] => [1, 2, 3].map((n) => `${bank}-${n}`);
@@ -85,27 +85,6 @@ const FRIENDS: readonly (readonly [name: string, city: BankCity])[] = [
   ['kabir', 'delhi'],
   ['divya', 'bengaluru'],
 ];
-
-/** Customers of each bank on a festival's evening. */
-const CROWD = 80;
-const crowdNames = BANKS.flatMap((city) =>
-  Array.from({ length: CROWD }, (_, i) => [`${city}-${i + 1}`, city] as const),
-);
-
-/** Everybody pays people of the other two banks. */
-const paysOthers = (name: string, city: BankCity): Workload => ({
-  kind: 'open-loop',
-  keys: [addressOf(name, city)],
-  payees: BANKS.flatMap((home) => (home === city ? [] : [addressOf(`${home}-`, home)])),
-  readShare: 0,
-  payMin: 10,
-  payMax: 500,
-  gapMin: 160 * SECOND,
-  gapMax: 240 * SECOND,
-  rush: { start: 60 * SECOND, end: 120 * SECOND, times: 10 },
-  start: SECOND,
-  end: 150 * SECOND,
-});
 
 type Customers = readonly (readonly [name: string, city: BankCity])[];
 
@@ -163,9 +142,9 @@ const SIDES = [
 ];
 /** The bank of Bengaluru hears everybody, and nobody hears it. */
 export const ANSWERS_LOST = { id: 'answers-lost', fibres: BANK_LINE, oneWay: true, groups: SIDES };
-export const CUT = { from: 70 * SECOND, to: 100 * SECOND };
 
-const stage = (name: string, duration: number, crowd: Customers, checks: Checks): Scenario => ({
+/** The friends, and beside them a crowd whose members pay by this workload. */
+export const network = (name: string, duration: number, crowd: Customers, checks: Checks, workload?: (name: string, city: BankCity) => Workload): Scenario => ({
   version: 1,
   name,
   duration,
@@ -202,7 +181,7 @@ const stage = (name: string, duration: number, crowd: Customers, checks: Checks)
   },
   clients: [
     ...FRIENDS.map(([name, city]) => customer(name, city)),
-    ...crowd.map(([name, city]) => customer(name, city, paysOthers(name, city))),
+    ...crowd.map(([name, city]) => customer(name, city, workload?.(name, city))),
   ],
   cuts: [
     { id: 'bank-line', fibres: BANK_LINE, groups: SIDES },
@@ -220,13 +199,4 @@ const stage = (name: string, duration: number, crowd: Customers, checks: Checks)
   strategies,
 });
 
-export const upi: Scenario = stage('upi', 120 * SECOND, [], CHECKS.growing);
-
-/** The bank of Bengaluru is out of reach for half a minute, while people pay ten times as much as usual. */
-export const upiEvening: Scenario = {
-  ...stage('upi-evening', 300 * SECOND, crowdNames, CHECKS.rule),
-  timeline: [
-    { kind: 'cut', at: CUT.from, fibres: BANK_LINE },
-    { kind: 'heal', at: CUT.to, fibres: BANK_LINE },
-  ],
-};
+export const upi: Scenario = network('upi', 120 * SECOND, [], CHECKS.growing);

@@ -15,6 +15,7 @@ export function Caption() {
   const { words, own } = useShell();
   const cards = useScreen((state) => state.cards);
   const told = useScreen((state) => state.told);
+  const button = useScreen((state) => state.captionButton);
   const text = useApp(
     useShallow((state) => {
       const isShown = state.replaying === null && !state.rewinding;
@@ -38,6 +39,11 @@ export function Caption() {
         {text.aside !== null && <small className="caption-aside"> {linkTerms(text.aside)}</small>}
       </span>
       {text.small !== null && <small>{linkTerms(text.small)}</small>}
+      {button && (
+        <button type="button" className="button caption-button" aria-label={button.name} onClick={button.press}>
+          {button.label}
+        </button>
+      )}
     </p>
   );
 }

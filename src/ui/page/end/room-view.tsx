@@ -7,6 +7,7 @@ import type { RoomMessages } from '../../../words/load-room.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
 import { useApp, useScreen, useShell, useWords } from '../../base/context.ts';
 import { useLate } from '../../base/late.ts';
+import { loadTexts } from '../../base/load-system.ts';
 import { loadCatalogues, useTongue } from '../../told/time-kit.ts';
 import type { Catalogues } from '../../told/time-kit.ts';
 import { goBack, goOn, lead, nextThing, priceOf } from '../../panels/room/lead-on.ts';
@@ -20,6 +21,8 @@ export function RoomView() {
   const says = useLate(loadRoom);
   const catalogues = useLate(loadCatalogues);
   const free = useApp((state) => state.beat === null);
+  const { system } = shell;
+  useEffect(() => lead.setState({ system }), [system]);
   return (
     <>
       {says && catalogues && <Telling {...{ says, catalogues }} />}
@@ -87,10 +90,11 @@ function useLed(says: RoomMessages): string | null {
   const shown = useStore(lead);
   const screen = useScreen((state) => state);
   const said = useSaid();
+  const texts = useLate(loadTexts);
   return useApp(
     useShallow((state) => {
       if (state.beat !== null && state.beat !== 'end') return null;
-      if (shown.offered) return thingText(shell, says, nextThing(shell.app, screen, shown));
+      if (shown.offered) return texts && thingText(shell, says, texts, nextThing(shell, screen, shown));
       if (state.beat !== null || said !== null) return said;
       const price = priceOf(state, shown);
       return price && says.dailyPrice(price);

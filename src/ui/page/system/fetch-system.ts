@@ -1,5 +1,5 @@
 /** What the page shows of a system besides its run comes while the gallery is read: opening one waits for no file. */
-import { GALLERY } from '../../../store/run/gallery.ts';
+import { BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
 import { lookedAt } from '../../../store/run/looked.ts';
 import type { ShellContext } from '../../base/context.ts';
 
@@ -10,13 +10,13 @@ export async function fetchSystem({
 }: Pick<ShellContext, 'words' | 'language'>): Promise<void> {
   await Promise.allSettled([
     import('../../panels/systems/system-panel.tsx'),
-    import('./system-plate.tsx'),
+    import('./story.tsx'),
     import('../mode/sight.tsx'),
     import('../own.ts').then(({ loadOwn }) => loadOwn('payments', words, language)),
     import('../own.ts').then(({ loadOwn }) => loadOwn('bill', words, language)),
     import('../../../words/kept/page/index.ts').then(({ wordsAbout }) =>
       Promise.all(
-        GALLERY.map(({ scenario }) => wordsAbout(words, language, lookedAt(scenario).kept)),
+        BUILT_IN_SYSTEMS.map(({ scenario }) => wordsAbout(words, language, lookedAt(scenario).kept)),
       ),
     ),
   ]);

@@ -4,11 +4,13 @@ import type { Scenario } from '../../../engine/index.ts';
 import { builtInDraft, citiesDraft, draftOf, smallDraft } from '../../../store/draft/draft.ts';
 import { SYSTEMS } from '../../../store/run/systems.ts';
 import { useShell } from '../../base/context.ts';
-import { SYSTEM_WORDS } from '../../../words/all-systems.ts';
+import { useLate } from '../../base/late.ts';
+import { loadTexts } from '../../base/load-system.ts';
 import { useDesk } from './context.ts';
 
 export function Begin() {
-  const { app, language } = useShell();
+  const { app } = useShell();
+  const texts = useLate(loadTexts);
   const { editor, says } = useDesk();
   const [chosen, setChosen] = useState('running');
   const begin = () => {
@@ -32,7 +34,7 @@ export function Begin() {
             <option value="cities">{says.begin.cities}</option>
             {SYSTEMS.map((name) => (
               <option key={name} value={name}>
-                {SYSTEM_WORDS[name]![language].name}
+                {texts?.[name]?.['name'] ?? name}
               </option>
             ))}
           </select>

@@ -1,7 +1,7 @@
 /** The kinds of run that show a term, and how each is opened. */
+import { builtInSystem } from '../../../engine/internal.ts';
 import { playerOf } from '../../../store/lesson/player.ts';
 import { builtInLesson } from '../../../store/lesson/talks.ts';
-import { GALLERY } from '../../../store/run/gallery.ts';
 import { openSmallRun } from '../../../store/run/small-runs.ts';
 import type { SmallRun } from '../../../store/run/small-runs.ts';
 import type { ShellContext } from '../../base/context.ts';
@@ -18,8 +18,7 @@ export function openExample(shell: ShellContext, example: Example, watch: string
   if ('lesson' in example) {
     playerOf(app).start({ lesson: builtInLesson(example.lesson)!, step: example.step });
   } else if ('system' in example) {
-    const { oldTries: tries } = GALLERY.find(({ scenario }) => scenario.name === example.system)!;
-    const one = tries.find(({ id }) => id === example.try)!;
+    const one = builtInSystem(example.system)!.tries!.find(({ id }) => id === example.try)!;
     app.actions.openStage(example.system);
     // A try starts from the system's own run, once the worker has it on screen.
     const stop = app.store.subscribe(({ run, scenario, replaying }) => {

@@ -6,7 +6,6 @@ import { createStore } from 'zustand/vanilla';
 import { wasCut } from '../../../store/run/broken.ts';
 import { isTuned, isVoted, ruleNow } from '../../../store/run/main-service.ts';
 import type { Micros } from '../../../engine/index.ts';
-import type { App } from '../../../store/state/app.ts';
 import type { State } from '../../../store/state/state.ts';
 import type { DailyPrice } from '../../../words/load-room.ts';
 import type { ShellContext } from '../../base/context.ts';
@@ -18,6 +17,8 @@ import { hurry } from '../systems/show.ts';
 type Led = Pick<ShellContext, 'app' | 'screen'>;
 
 interface Lead {
+  /** The system on screen. The key handler outlives the context in which it was made. */
+  readonly system?: ShellContext['system'];
   /** The next thing is said, and waits for a press. */
   readonly offered: boolean;
   /** What was shown, and at how many acts: what came to nothing is not offered again. */
@@ -36,8 +37,8 @@ const nameOf = (thing: Thing, { run }: State): string =>
     ? `try ${thing.id}`
     : `${thing.kind} ${'client' in thing ? thing.client : ''} ${run.interventions.length}`;
 
-export function nextThing(app: App, screen: Screen, { shown }: Lead): Thing {
-  const things = thingsToShow(app, screen);
+export function nextThing({ app }: Led, screen: Screen, { shown, system }: Lead): Thing {
+  const things = thingsToShow({ app, system }, screen);
   const state = app.store.getState();
   return things.find((thing) => !shown.includes(nameOf(thing, state))) ?? things.at(-1)!;
 }
@@ -62,7 +63,7 @@ const tookSoFar = (state: State): Micros | null =>
 function showNext(led: Led): void {
   const { app, screen } = led;
   const state = app.store.getState();
-  const thing = nextThing(app, screen.getState(), lead.getState());
+  const thing = nextThing(led, screen.getState(), lead.getState());
   const micros = thing.kind === 'rule' ? tookSoFar(state) : null;
   lead.setState(({ shown }) => ({
     offered: false,
@@ -70,7 +71,7 @@ function showNext(led: Led): void {
     shown: thing.kind === 'system' ? [] : [...shown, nameOf(thing, state)],
     took: micros === null ? null : { voted: isVoted(ruleNow(state)), micros },
   }));
-  show(led, thing);
+  show({ ...led, system: lead.getState().system }, thing);
 }
 
 /** Customers ask for ever: their next answer is no news. */
@@ -118,12 +119,8 @@ export function goBack({ app: { store, actions } }: Led): void {
 
 /** Follows the run while it is shown to a room; returns the undo. */
 export function watchRun({ app: { store, actions }, screen }: Led): () => void {
-  lead.setState(AT_FIRST, true);
-  const unwatch = screen.subscribe(({ showing }, before) => {
-    // Time stands, so that what came of it can be read.
-    if (showing !== before.showing && showing?.over === true) actions.play(false);
-  });
-  const unsubscribe = store.subscribe((now, before) => {
+  lead.setState(AT_FIRST);
+  return store.subscribe((now, before) => {
     const stepped = now.travels?.stepped;
     if (stepped && stepped !== before.travels?.stepped) {
       const isEnd = stepped.at === null && stepped.direction > 0;
@@ -137,8 +134,4 @@ export function watchRun({ app: { store, actions }, screen }: Led): () => void {
     if (now.run.interventions.length < before.run.interventions.length && !isShown)
       lead.setState({ shown: [] });
   });
-  return () => {
-    unwatch();
-    unsubscribe();
-  };
 }

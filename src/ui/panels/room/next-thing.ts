@@ -5,20 +5,19 @@
  */
 import { anyBroken } from '../../../store/run/broken.ts';
 import type { Mode } from '../../../engine/index.ts';
+import { BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
 import { ASKED_FOR, MODES, ruleNow } from '../../../store/run/main-service.ts';
 import { lookedAt } from '../../../store/run/looked.ts';
-import type { App } from '../../../store/state/app.ts';
 import type { State } from '../../../store/state/state.ts';
-import { GALLERY } from '../../../store/run/gallery.ts';
-import { SYSTEM_WORDS } from '../../../words/all-systems.ts';
-import type { WordsLanguage } from '../../../words/language.ts';
 import type { RoomMessages } from '../../../words/load-room.ts';
 import { cutName, personName } from '../../../words/names.ts';
+import type { Texts } from '../../base/load-system.ts';
 import { offered, onlyLooks } from '../../base/offered.ts';
 import { shownPhones } from '../../base/screen.ts';
 import type { ShellContext } from '../../base/context.ts';
 import type { Screen } from '../../base/screen.ts';
 import { show as showTry } from '../systems/show.ts';
+import { titleOf } from '../systems/use-said.ts';
 
 export type Thing =
   | { readonly kind: 'pay'; readonly client: string; readonly amount: number }
@@ -35,24 +34,23 @@ export type Thing =
 const FIRST_AMOUNT = 100;
 
 const systemOf = ({ scenario }: State) =>
-  GALLERY.findIndex((system) => system.scenario.name === scenario.name);
+  BUILT_IN_SYSTEMS.findIndex((system) => system.scenario.name === scenario.name);
 
 /** The system after the one on screen; after the last the story begins again. */
 function afterThis(state: State): Thing {
-  const next = GALLERY[state.beat === null ? systemOf(state) + 1 : 0];
+  const next = BUILT_IN_SYSTEMS[state.beat === null ? systemOf(state) + 1 : 0];
   return next ? { kind: 'system', name: next.scenario.name } : { kind: 'story' };
 }
 
 /** In their order, the story last: what has been shown already is not among them. */
-export function thingsToShow(app: App, screen: Screen): readonly Thing[] {
+export function thingsToShow({ app, system }: Pick<ShellContext, 'app' | 'system'>, screen: Screen): readonly Thing[] {
   const state = app.store.getState();
   const { slice, scenario, run, lanes, lock } = state;
   const story: Thing = { kind: 'story' };
   if (lock !== 'none') return [story];
   if (state.beat !== null) return [afterThis(state)];
-  const system = GALLERY[systemOf(state)];
   if (system)
-    return [...system.oldTries.map(({ id }): Thing => ({ kind: 'try', id })), afterThis(state)];
+    return [...(system.record.tries ?? []).map(({ id }): Thing => ({ kind: 'try', id })), afterThis(state)];
   const isCut = slice.groups.length > 1;
   const wasCut = run.interventions.some(({ kind }) => kind === 'cut');
   const since = isCut ? (slice.cutSince ?? 0) : 0;
@@ -85,11 +83,11 @@ export function thingsToShow(app: App, screen: Screen): readonly Thing[] {
 
 /** Said before it is done. */
 export function thingText(
-  { words, language, app }: Pick<ShellContext, 'words' | 'language' | 'app'>,
+  { words, system }: Pick<ShellContext, 'words' | 'system'>,
   { next }: RoomMessages,
+  texts: Texts,
   thing: Thing,
 ): string {
-  const galleryOf = (name: string) => SYSTEM_WORDS[name]![language satisfies WordsLanguage];
   switch (thing.kind) {
     case 'pay':
       return next.pay({ who: personName(words, thing.client), amount: thing.amount });
@@ -99,13 +97,11 @@ export function thingText(
       return next.rule({ rule: words.rules[thing.mode].term });
     case 'cut':
       return next.cut({ cut: cutName(words, thing.cut.id) });
-    case 'try': {
-      const { scenario } = app.store.getState();
-      return next.try(galleryOf(scenario.name).gallery!.tries[thing.id]!);
-    }
+    case 'try':
+      return next.try({ title: titleOf(system?.text, thing.id) });
     case 'system': {
-      const { name, gallery } = galleryOf(thing.name);
-      return next.system({ name, about: gallery!.about });
+      const { name = thing.name, about = '' } = texts[thing.name]!;
+      return next.system({ name, about });
     }
     case 'repair':
     case 'story':
@@ -114,8 +110,8 @@ export function thingText(
 }
 
 /** The page's own actions do it, as a hand would; then time goes on, so that all see what comes of it. */
-export function show(led: Pick<ShellContext, 'app' | 'screen'>, thing: Thing): void {
-  const { actions, store } = led.app;
+export function show(led: Pick<ShellContext, 'app' | 'screen' | 'system'>, thing: Thing): void {
+  const { actions } = led.app;
   switch (thing.kind) {
     case 'pay':
       actions.pay(thing.client, thing.amount);
@@ -135,9 +131,7 @@ export function show(led: Pick<ShellContext, 'app' | 'screen'>, thing: Thing): v
       actions.play(true);
       return;
     case 'try': {
-      const wanted = GALLERY[systemOf(store.getState())]?.oldTries.find(
-        ({ id }) => id === thing.id,
-      );
+      const wanted = led.system?.record.tries?.find(({ id }) => id === thing.id);
       if (wanted) showTry(led, wanted);
       return;
     }

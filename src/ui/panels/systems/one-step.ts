@@ -1,9 +1,9 @@
 /** Whatever the page did by itself to show something is one step for undo; what a hand does meanwhile is not. */
-import type { Deed } from '../../../engine/index.ts';
+import type { Action } from '../../../engine/internal.ts';
 import type { App } from '../../../store/state/app.ts';
 import type { State } from '../../../store/state/state.ts';
 
-const isOf = (deeds: readonly Deed[], act: State['run']['interventions'][number]): boolean =>
+const isOf = (deeds: readonly Action[], act: State['run']['interventions'][number]): boolean =>
   deeds.some((deed) =>
     deed.kind === 'invoke'
       ? act.kind === 'invoke' && act.client === deed.client
@@ -11,7 +11,7 @@ const isOf = (deeds: readonly Deed[], act: State['run']['interventions'][number]
   );
 
 /** To be called whenever the run has changed. */
-export function asOneStep({ store }: App, deeds: readonly Deed[]): () => void {
+export function asOneStep({ store }: App, deeds: readonly Action[]): () => void {
   const { run, parked, playhead, frontier, changes } = store.getState();
   const before = { run, parked, playhead, frontier, undone: [] };
   return () => {

@@ -2,7 +2,7 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import type { RefObject } from 'react';
 import type { Scenario } from '../../../engine/index.ts';
-import type { System } from '../../../store/run/gallery.ts';
+import type { SystemRecord } from '../../../engine/internal.ts';
 import { preview } from '../../../store/jobs/preview.ts';
 import type { Previewed } from '../../../store/jobs/preview.ts';
 import { mainService } from '../../../store/run/groups.ts';
@@ -25,7 +25,7 @@ const SIZE = { width: 320, height: 360 };
 /** Of a cable that is cut, to each side, per mille. */
 const GAP = 90;
 
-export function Picture({ system }: { readonly system: System }) {
+export function Picture({ system }: { readonly system: SystemRecord }) {
   const { scenario } = system;
   const place = useRef<HTMLSpanElement>(null);
   const now = usePreview(system, useSeen(place));
@@ -141,7 +141,7 @@ function useSeen(place: RefObject<Element | null>): boolean {
 }
 
 /** The last of it stays when it is out of sight. */
-function usePreview(system: System, seen: boolean): Previewed | null {
+function usePreview(system: SystemRecord, seen: boolean): Previewed | null {
   const still = useApp((state) => state.reducedMotion);
   const [now, setNow] = useState<Previewed | null>(null);
   useEffect(() => (seen ? preview(system, still, setNow) : undefined), [system, seen, still]);

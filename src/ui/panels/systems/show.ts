@@ -1,15 +1,13 @@
 /**
- * "Show me": the page's own actions do what a try says, as a hand would, each at its moment; time goes on, so
- * that all see what comes of it. It begins with a run that nobody has touched. The panel makes room meanwhile,
- * and comes back with the outcome. Whoever takes something back, or leaves, has seen enough.
+ * "Show me": plays a try through the page's own actions, each at its moment, from an untouched run. Time stops at
+ * its ending. Undo, or opening another run, ends it early.
  */
-import type { Deed, Try } from '../../../engine/index.ts';
+import type { Action, Try } from '../../../engine/internal.ts';
 import type { App } from '../../../store/state/app.ts';
 import type { State } from '../../../store/state/state.ts';
 import type { ShellContext } from '../../base/context.ts';
-import { makeRoom } from './make-room.ts';
+import { captionStep } from './captions.ts';
 import { asOneStep } from './one-step.ts';
-import { turnsNow } from './turns.ts';
 
 type Led = Pick<ShellContext, 'app' | 'screen'>;
 
@@ -21,10 +19,10 @@ interface Showing {
 
 /** One at a time on a page. */
 const showing = new WeakMap<App, Showing>();
-/** After the last act the map still points at what comes of it. */
+/** From the last step to the ending. */
 const STAYS = 5_000_000;
 
-/** On to the next thing that is done, or to what came of it all; false: nothing is being shown. */
+/** Skips to the try's next step, or to its ending. False: no try is playing. */
 export function hurry(app: App): boolean {
   const now = showing.get(app)?.hurry;
   now?.();
@@ -34,34 +32,30 @@ export function hurry(app: App): boolean {
 export function show({ app, screen }: Led, one: Try): void {
   const { store, actions } = app;
   showing.get(app)?.leave();
-  const room = makeRoom(app);
-  const { id, from, steps, look } = one;
-  const keepOne = asOneStep(
-    app,
-    steps.map(({ deed }) => deed),
-  );
-  const until = from + steps.at(-1)!.after + STAYS;
+  // A panel would cover the dashboard.
+  actions.openPanel(null);
+  const { id, from, steps, view, host = null } = one;
+  const keepOne = asOneStep(app, actionsOf(steps));
+  const until = from + (steps.at(-1)?.after ?? 0) + STAYS;
   const { slice } = store.getState();
-  let turn = 0;
-  let left = steps;
+  let captioned = -1;
+  let done = 0;
   let isThere = false;
-  const tell = (over: boolean): void => screen.setState({ showing: { id, turn, over } });
-  screen.setState({ look, cards: actorsOf(one) });
+  const tell = (over: boolean): void =>
+    screen.setState({ showing: { id, say: steps[captioned]?.say ?? null, over } });
+  screen.setState({ look: host, cards: actorsOf(one) });
   tell(false);
   const isAnew = beginAnew(app);
   keepOne();
   actions.look(from);
-  actions.lookAt(one.sight);
+  if (view) actions.lookAt(view);
   const begun = store.getState().run.scenario;
   const goOn = (): void => {
     const { playhead } = store.getState();
-    const due = left.filter(({ after }) => playhead >= from + after);
-    left = left.slice(due.length);
-    carryOut(
-      app,
-      due.map(({ deed }) => deed),
-    );
-    if (due.at(-1)?.holds && screen.getState().room) actions.play(false);
+    const due = steps.slice(done).filter(({ after }) => playhead >= from + after);
+    done += due.length;
+    for (const action of actionsOf(due)) perform(app, action);
+    if (due.at(-1)?.pause && screen.getState().room) actions.play(false);
   };
   const begin = (): void => {
     isThere = true;
@@ -70,9 +64,10 @@ export function show({ app, screen }: Led, one: Try): void {
     goOn();
     actions.play(true);
   };
-  const goTo = (time: number): void => {
-    actions.look(time);
-    if (!steps.some(({ after, holds }) => holds && from + after === time)) actions.play(true);
+  const skip = (): void => {
+    const next = steps[done];
+    actions.look(next ? from + next.after : until);
+    if (next && !(next.pause && screen.getState().room)) actions.play(true);
   };
   const hear = (now: State, before: State): void => {
     const isLeft =
@@ -91,38 +86,33 @@ export function show({ app, screen }: Led, one: Try): void {
       return;
     }
     if (now.run !== before.run) keepOne();
-    if (now.playhead !== before.playhead) {
-      room.rest();
-      goOn();
-    }
-    if (turnsNow(one, { done: steps.length - left.length, turn }, now)) {
-      turn += 1;
+    if (now.playhead !== before.playhead) goOn();
+    const due = captionStep(steps.slice(0, done), captioned, now);
+    if (due !== captioned) {
+      captioned = due;
       tell(false);
     }
-    if (left.length === 0 && now.slice.time >= until) stop(true);
+    if (done === steps.length && now.slice.time >= until) stop(true);
   };
   const unsubscribe = store.subscribe(hear);
   const stop = (isOver: boolean): void => {
     unsubscribe();
     if (!showing.delete(app)) return;
     screen.setState({ look: null });
-    if (steps.some(({ deed }) => deed.kind === 'speed')) actions.setSpeed('auto');
+    if (steps.some(({ action }) => action?.kind === 'speed')) actions.setSpeed('auto');
     if (!isOver) {
       screen.setState({ showing: null });
       return;
     }
+    actions.play(false);
     tell(true);
     forgetLater({ app, screen });
-    room.giveBack();
   };
-  showing.set(app, {
-    leave: () => stop(false),
-    hurry: () => isThere && goTo(left[0] ? from + left[0].after : until),
-  });
+  showing.set(app, { leave: () => stop(false), hurry: () => isThere && skip() });
   hear(store.getState(), store.getState());
 }
 
-/** What came of it is told until somebody does something else. */
+/** The ending stays until the run changes or plays on. */
 function forgetLater({ app, screen }: Led): void {
   const { run } = app.store.getState();
   const leave = (): void => {
@@ -131,7 +121,7 @@ function forgetLater({ app, screen }: Led): void {
     screen.setState({ showing: null });
   };
   const unsubscribe = app.store.subscribe((now) => {
-    if (now.run !== run) leave();
+    if (now.run !== run || now.playing) leave();
   });
   showing.set(app, { leave, hurry: null });
 }
@@ -149,20 +139,20 @@ function beginAnew({ store, actions }: App): boolean {
   return true;
 }
 
+const actionsOf = (steps: Try['steps']): Action[] => steps.flatMap(({ action }) => action ?? []);
+
 /** Whose phones are to be seen. */
 function actorsOf({ steps }: Try): readonly [string, string] {
-  const clients = steps.flatMap(({ deed }) => (deed.kind === 'invoke' ? [deed.client] : []));
+  const clients = actionsOf(steps).flatMap((one) => (one.kind === 'invoke' ? [one.client] : []));
   const [first = '', second = ''] = new Set(clients);
   return [first, second];
 }
 
-/** One after the other, at this moment. */
-function carryOut({ actions }: App, deeds: readonly Deed[]): void {
-  for (const deed of deeds) {
-    if (deed.kind === 'rule') actions.setMode(deed.mode);
-    else if (deed.kind === 'strategy') actions.tune([{ path: 'strategy', value: deed.name }]);
-    else if (deed.kind === 'repair') actions.repairAll();
-    else if (deed.kind === 'speed') actions.setSpeed(deed.factor);
-    else if (deed.kind !== 'watch') actions.hand(deed);
-  }
+function perform({ actions }: App, action: Action): void {
+  if (action.kind === 'mode') actions.setMode(action.mode);
+  else if (action.kind === 'strategy') actions.tune([{ path: 'strategy', value: action.name }]);
+  else if (action.kind === 'settings') actions.tune(action.settings);
+  else if (action.kind === 'repair') actions.repairAll();
+  else if (action.kind === 'speed') actions.setSpeed(action.factor);
+  else actions.hand(action);
 }

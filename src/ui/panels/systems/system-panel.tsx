@@ -1,111 +1,89 @@
-/** The system on screen: what there is to try, what this run came to, and what is often said of it. */
-import type { Try } from '../../../engine/index.ts';
-import type { System } from '../../../store/run/gallery.ts';
-import { GALLERY } from '../../../store/run/gallery.ts';
-import { SYSTEM_WORDS } from '../../../words/all-systems.ts';
+/** The system on screen: its summary, what this run came to, its tries, and what is often said of it. */
+import type { Try } from '../../../engine/internal.ts';
 import { loadGallery } from '../../../words/load-gallery.ts';
 import type { GalleryMessages } from '../../../words/load-gallery.ts';
-import type { GallerySays } from '../../../words/system.ts';
-import { useActions, useApp, useScreen, useShell, useWords } from '../../base/context.ts';
+import { useActions, useScreen, useShell, useWords } from '../../base/context.ts';
 import { usePanelPart } from '../../base/late.ts';
 import { Panel } from '../../base/panel/panel.tsx';
+import { useSystemText } from '../../base/system.ts';
 import { linkTerms } from '../../base/terms.tsx';
 import { enterRoom } from '../room/room.ts';
 import { show } from './show.ts';
-import { useNumbers } from './use-said.ts';
+import { titleOf, useEnding } from './use-said.ts';
 import './systems.css';
 
-type Numbers = ReturnType<System['told']>;
+interface Props {
+  readonly says: GalleryMessages;
+}
 
 export function SystemPanel() {
   const says = usePanelPart(loadGallery);
   const words = useWords();
   const shell = useShell();
-  const { language } = shell;
+  const { system, own } = shell;
   const { openPanel } = useActions();
   const isRoom = useScreen(({ room }) => room);
-  const shown = useApp(({ scenario }) => scenario.name);
-  const system = GALLERY.find(({ scenario }) => scenario.name === shown);
   if (!says) return null;
   const toRoom = () => {
     openPanel(null);
     enterRoom(shell);
   };
-  const all = (
-    <button type="button" className="link" onClick={() => openPanel('systems')}>
-      {says.all}
-    </button>
-  );
-  const { name, means, gallery } = SYSTEM_WORDS[shown]?.[language] ?? { name: says.title };
+  const { tries = [], endings } = system?.record ?? {};
   return (
-    <Panel title={name}>
-      <p>{means}</p>
+    <Panel title={system?.text['name'] ?? system?.record.scenario.name ?? says.title}>
+      <p>{system?.text['summary'] ?? system?.text['about']}</p>
       <p className="system-ways">
-        {all}
+        <button type="button" className="link" onClick={() => openPanel('systems')}>
+          {says.all}
+        </button>
         {!isRoom && (
           <button type="button" className="link" onClick={toRoom}>
             {words.doors.room}
           </button>
         )}
       </p>
-      {system && gallery && <Told says={says} system={system} gallery={gallery} />}
+      {endings && <SoFar says={says} />}
+      {tries.length > 0 && (
+        <>
+          <h3>{says.tries}</h3>
+          <ol className="plain-list system-tries">
+            {tries.map((one) => (
+              <TryRow key={one.id} says={says} one={one} />
+            ))}
+          </ol>
+        </>
+      )}
+      {own?.Section && <own.Section />}
+      <OftenSaid says={says} />
     </Panel>
   );
 }
 
-interface Place {
-  readonly says: GalleryMessages;
-  readonly system: System;
-  readonly gallery: GallerySays<Numbers>;
-}
-
-function Told({ says, system, gallery }: Place) {
-  const { own } = useShell();
-  const numbers = useNumbers();
-  const shown = useScreen(({ showing }) => showing);
-  const told = (shown?.over ? gallery.tries[shown.id]?.came : undefined) ?? gallery.end;
+function SoFar({ says }: Props) {
+  const ending = useEnding();
   return (
     <>
       <h3>{says.soFar}</h3>
-      <p className="panel-lead system-end">{numbers && linkTerms(told(numbers))}</p>
-      <h3>{says.tries}</h3>
-      <ol className="plain-list system-tries">
-        {system.oldTries.map((one) => (
-          <TryRow key={one.id} says={says} gallery={gallery} one={one} />
-        ))}
-      </ol>
-      {own?.Section && <own.Section />}
-      <details className="system-often">
-        <summary>{`${says.episode} / ${says.measured}`}</summary>
-        <table>
-          <thead>
-            <tr>
-              <th scope="col">{says.episode}</th>
-              <th scope="col">{says.measured}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {gallery.beside.map(({ episode, run }) => (
-              <tr key={episode}>
-                <td>{linkTerms(episode)}</td>
-                <td>{numbers && linkTerms(run(numbers))}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </details>
+      <p className="panel-lead system-end">{ending !== null && linkTerms(ending)}</p>
     </>
   );
 }
 
-function TryRow({ says, gallery, one }: Omit<Place, 'system'> & { readonly one: Try }) {
+function Sentence({ name }: { readonly name: string }) {
+  const text = useSystemText(name);
+  return text !== null && linkTerms(text);
+}
+
+function TryRow({ says, one }: Props & { readonly one: Try }) {
   const shell = useShell();
-  const { title, see } = gallery.tries[one.id]!;
+  const title = titleOf(shell.system?.text, one.id);
   return (
     <li>
       <span>
         <b>{title}</b>
-        <small>{linkTerms(see)}</small>
+        <small>
+          <Sentence name={`try.${one.id}.see`} />
+        </small>
       </span>
       <button
         type="button"
@@ -116,5 +94,36 @@ function TryRow({ says, gallery, one }: Omit<Place, 'system'> & { readonly one: 
         {says.show}
       </button>
     </li>
+  );
+}
+
+/** One row for each text `said.N`, beside `measured.N`. */
+function OftenSaid({ says }: Props) {
+  const keys = Object.keys(useShell().system?.text ?? {}).filter((key) => key.startsWith('said.'));
+  if (keys.length === 0) return null;
+  return (
+    <details className="system-often">
+      <summary>{`${says.episode} / ${says.measured}`}</summary>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">{says.episode}</th>
+            <th scope="col">{says.measured}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {keys.map((key) => (
+            <tr key={key}>
+              <td>
+                <Sentence name={key} />
+              </td>
+              <td>
+                <Sentence name={key.replace('said', 'measured')} />
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </details>
   );
 }

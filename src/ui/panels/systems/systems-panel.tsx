@@ -1,15 +1,16 @@
 /** The gallery: each system as a small map, what it is about, and the mode that was chosen for it. */
-import type { System } from '../../../store/run/gallery.ts';
-import { GALLERY } from '../../../store/run/gallery.ts';
+import { BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
+import type { SystemRecord, SystemText } from '../../../engine/internal.ts';
 import { mainService } from '../../../store/run/groups.ts';
 import { SCRIPTED } from '../../../store/run/systems.ts';
-import { SYSTEM_WORDS } from '../../../words/all-systems.ts';
 import { loadGallery } from '../../../words/load-gallery.ts';
 import type { GalleryMessages } from '../../../words/load-gallery.ts';
 import { rulesIn } from '../../../words/protocols/index.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { usePanelPart } from '../../base/late.ts';
 import type { Load } from '../../base/late.ts';
+import { loadTexts } from '../../base/load-system.ts';
+import type { Texts } from '../../base/load-system.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { fetchAtlas } from '../../map/use-atlas.ts';
 import { DeedRow } from '../more/menu-rows.tsx';
@@ -18,10 +19,10 @@ import { Picture } from './picture.tsx';
 import './systems.css';
 
 /** With the cards' maps, so that no card is drawn empty first. */
-const loadWithMaps: Load<GalleryMessages> = async (language) => {
-  const maps = GALLERY.map(({ scenario }) => fetchAtlas(scenario));
-  const [says] = await Promise.all([loadGallery(language), Promise.allSettled(maps)]);
-  return says;
+const loadWithMaps: Load<GalleryMessages & { readonly texts: Texts }> = async (language) => {
+  const maps = BUILT_IN_SYSTEMS.map(({ scenario }) => fetchAtlas(scenario));
+  const [says, texts] = await Promise.all([loadGallery(language), loadTexts(language), Promise.allSettled(maps)]);
+  return { ...says, texts };
 };
 
 export function SystemsPanel() {
@@ -31,32 +32,32 @@ export function SystemsPanel() {
       <Panel title={says.title}>
         <p className="second">{says.lead}</p>
         <ul className="plain-list gallery">
-          {GALLERY.map((system) => (
+          {BUILT_IN_SYSTEMS.map((system) => (
             <li key={system.scenario.name}>
-              <Card says={says} system={system} />
+              <Card says={says} system={system} text={says.texts[system.scenario.name]!} />
             </li>
           ))}
         </ul>
         <h3>{says.scripted}</h3>
         {SCRIPTED.map((name) => (
-          <Scripted key={name} name={name} />
+          <Scripted key={name} name={name} text={says.texts[name]!} />
         ))}
       </Panel>
     )
   );
 }
 
-function Scripted({ name }: { readonly name: string }) {
-  const { app, language } = useShell();
-  const { name: title, means } = SYSTEM_WORDS[name]![language];
-  return <DeedRow name={title} means={means} onPress={() => openSystem(app, name)} />;
+function Scripted({ name, text }: { readonly name: string; readonly text: SystemText }) {
+  const { app } = useShell();
+  return <DeedRow name={text['name']!} means={text['summary']!} onPress={() => openSystem(app, name)} />;
 }
 
-function Card({ says, system }: { readonly says: GalleryMessages; readonly system: System }) {
+function Card(props: { readonly says: GalleryMessages; readonly system: SystemRecord; readonly text: SystemText }) {
+  const { says, system, text } = props;
   const { app, language } = useShell();
   const { scenario } = system;
   const here = useApp((state) => state.beat === null && state.scenario.name === scenario.name);
-  const { name, gallery } = SYSTEM_WORDS[scenario.name]![language];
+  const { name, about, why } = text;
   return (
     <button
       type="button"
@@ -70,9 +71,9 @@ function Card({ says, system }: { readonly says: GalleryMessages; readonly syste
           {name}
           {here && <em> · {says.here}</em>}
         </b>
-        <span>{gallery?.about}</span>
+        <span>{about}</span>
         <small>
-          <strong>{rulesIn(language)[mainService(scenario).mode].term}.</strong> {gallery?.why}
+          <strong>{rulesIn(language)[mainService(scenario).mode].term}.</strong> {why}
         </small>
       </span>
     </button>

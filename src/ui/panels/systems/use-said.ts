@@ -1,54 +1,47 @@
-/** What a system says of what it shows by itself: what to watch, and then what came of it. */
-import { useEffect } from 'react';
-import type { Scenario } from '../../../engine/index.ts';
-import type { System } from '../../../store/run/gallery.ts';
-import { GALLERY } from '../../../store/run/gallery.ts';
+/** The sentences of a system's story: a try's captions, and the ending of a run. */
+import { endingOf, readingsForEndings } from '../../../engine/internal.ts';
+import type { SystemText, Try } from '../../../engine/internal.ts';
 import { lookedAt } from '../../../store/run/looked.ts';
-import { SYSTEM_WORDS } from '../../../words/all-systems.ts';
 import { loadGallery } from '../../../words/load-gallery.ts';
-import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
+import { useApp, useScreen, useShell } from '../../base/context.ts';
 import { useLate } from '../../base/late.ts';
+import { filled, useReadings, useSystemText } from '../../base/system.ts';
 
-type Numbers = ReturnType<System['told']>;
+export const titleOf = (text: SystemText | undefined, id: string): string =>
+  text?.[`try.${id}`] ?? id;
 
-/** Counted from the whole run, of which the page hears only what it shows; null: not counted yet. */
-export function useNumbers(wanted = true): Numbers | null {
-  const { travel } = useActions();
-  useEffect(() => {
-    if (!wanted) return undefined;
-    travel({ kind: 'outcome', wanted: true });
-    return () => travel({ kind: 'outcome', wanted: false });
-  }, [travel, wanted]);
-  return useApp(({ travels }) => (wanted ? (travels?.outcome ?? null) : null));
+/** Sums up the run on screen, after this try if there was one. Null until it is measured. */
+export function useEnding(tried?: Try, wanted = true): string | null {
+  const { system } = useShell();
+  const values = useReadings(
+    system && wanted ? readingsForEndings(system.record, tried, system.text) : [],
+  );
+  if (!system || !wanted || !values) return null;
+  const { record, text } = system;
+  return endingOf(record, tried, values)
+    .map((key) => filled(text[key] ?? key, record.readings, values))
+    .join(' ');
 }
 
-/** Somebody has chosen to see something else than what is spoken of. */
-function looksAway(scenario: Scenario, id: string | undefined): boolean {
-  const system = GALLERY.find((one) => one.scenario.name === scenario.name);
-  const sight = system?.oldTries.find((one) => one.id === id)?.sight;
-  const { service, key } = lookedAt(scenario);
-  return sight !== undefined && (sight.service !== service || sight.key !== key);
-}
-
-/** Null: nothing is shown, or what came of it is not counted yet. */
+/** The caption of the try that is playing, or its ending. Null: there is none, or it is not measured yet. */
 export function useSaid(): string | null {
-  const { language } = useShell();
+  const { system } = useShell();
   const showing = useScreen((screen) => screen.showing);
-  const room = useScreen((screen) => screen.room);
   const says = useLate(loadGallery);
-  const name = useApp(({ scenario }) => scenario.name);
-  // Elsewhere the panel tells it.
-  const numbers = useNumbers(room && showing?.over === true);
+  const tried = system?.record.tries?.find(({ id }) => id === showing?.id);
+  const isOver = showing?.over === true;
+  const ending = useEnding(tried, isOver);
+  const caption = useSystemText(tried && (showing?.say ?? `try.${tried.id}.see`));
   const isOnItsWay = useApp(({ replaying }) => replaying !== null);
-  const isElsewhere = useApp(({ scenario }) => looksAway(scenario, showing?.id));
-  const gallery = SYSTEM_WORDS[name]?.[language].gallery;
-  const one = showing && gallery?.tries[showing.id];
-  if (!one || !says) return null;
-  if (!showing.over) {
-    if (isElsewhere) return null;
-    // On the way to where it begins nothing of it is to be seen.
-    if (isOnItsWay) return one.title;
-    return showing.turn === 0 ? says.shown(one) : one.turns![showing.turn - 1]!;
-  }
-  return numbers && (one.came ?? gallery.end)(numbers);
+  // Somebody has chosen another view than the one that the captions are about.
+  const isElsewhere = useApp(({ scenario }) => {
+    const { service, key } = lookedAt(scenario);
+    return tried?.view !== undefined && (tried.view.service !== service || tried.view.key !== key);
+  });
+  if (!tried || !says) return null;
+  const title = titleOf(system?.text, tried.id);
+  if (isOver) return ending === '' ? title : ending;
+  if (isElsewhere) return null;
+  if (isOnItsWay || caption === null) return title;
+  return showing?.say === null ? says.shown({ title, see: caption }) : caption;
 }

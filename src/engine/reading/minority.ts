@@ -1,0 +1,44 @@
+/** The hosts that cuts have left on a side without a majority of all hosts, over time. */
+import type { OperationRecord } from '../history/history.ts';
+import type { Micros } from '../model.ts';
+import { sidesOf } from '../scenario/sides.ts';
+import type { Simulation } from '../scenario/simulation.ts';
+
+interface Span {
+  readonly from: Micros;
+  readonly hosts: ReadonlySet<string>;
+}
+
+function spansOf({ run, scenario, now }: Simulation): readonly Span[] {
+  const cut = new Set<string>();
+  return [...scenario.timeline, ...run.interventions]
+    .filter((one) => one.kind === 'cut' || one.kind === 'heal')
+    .filter(({ at }) => at <= now)
+    .toSorted((a, b) => a.at - b.at)
+    .map(({ kind, at, fibres }) => {
+      for (const fibre of fibres) {
+        if (kind === 'cut') cut.add(fibre);
+        else cut.delete(fibre);
+      }
+      const sides = sidesOf(scenario, [...cut]);
+      const small = sides.filter(({ hosts }) => hosts.length * 2 <= scenario.hosts.length);
+      return { from: at, hosts: new Set(small.flatMap(({ hosts }) => hosts)) };
+    });
+}
+
+/** Tells whether an operation was sent to a host that was on such a side then. */
+export function minorityIn(simulation: Simulation): (operation: OperationRecord) => boolean {
+  const spans = spansOf(simulation);
+  return ({ service, replica, invokedAt }) => {
+    const host = simulation.scenario.services[service]!.hosts[replica]!;
+    return spans.findLast(({ from }) => from <= invokedAt)?.hosts.has(host) ?? false;
+  };
+}
+
+/** For how long there has been such a side. */
+export const partitionTime = (simulation: Simulation): Micros =>
+  spansOf(simulation).reduce(
+    (sum, { from, hosts }, i, spans) =>
+      sum + (hosts.size > 0 ? (spans[i + 1]?.from ?? simulation.now) - from : 0),
+    0,
+  );

@@ -1,0 +1,24 @@
+import { blockOf } from '../../scenario/one-way.ts';
+import type { SystemRecord } from '../system.ts';
+import { ANSWERS_LOST } from '../upi/scenario.ts';
+import { CLAIMS, READINGS } from './claims.ts';
+import { CUT, upiEvening } from './scenario.ts';
+import { STORY, STORY_READINGS } from './story.ts';
+
+const { pairs } = blockOf(upiEvening, ANSWERS_LOST);
+
+export const UPI_EVENING: SystemRecord = {
+  scenario: upiEvening,
+  variants: {
+    whole: { timeline: [] },
+    'answers-lost': {
+      timeline: [
+        { kind: 'block', at: CUT.from, pairs },
+        { kind: 'unblock', at: CUT.to, pairs },
+      ],
+    },
+  },
+  readings: { ...READINGS, ...STORY_READINGS },
+  claims: CLAIMS,
+  ...STORY,
+};

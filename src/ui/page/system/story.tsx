@@ -1,0 +1,119 @@
+/** Over the map of a system: its name, which opens its panel, and one try at a time. */
+import { useEffect, useState } from 'react';
+import type { Try } from '../../../engine/internal.ts';
+import { loadGallery } from '../../../words/load-gallery.ts';
+import type { GalleryMessages } from '../../../words/load-gallery.ts';
+import { useActions, useApp, useScreen, useShell, useWords } from '../../base/context.ts';
+import { ToolIcon } from '../../base/icons/icons.tsx';
+import { useLate } from '../../base/late.ts';
+import { useSubject } from '../../base/use-subject.ts';
+import { hurry, show } from '../../panels/systems/show.ts';
+import { titleOf, useSaid } from '../../panels/systems/use-said.ts';
+import './story.css';
+
+export function Story() {
+  const { system } = useShell();
+  const { openPanel } = useActions();
+  const says = useLate(loadGallery);
+  const id = useApp(({ scenario }) => scenario.name);
+  const open = useApp(({ panel }) => panel === 'system');
+  const isLesson = useApp(({ lesson }) => lesson !== null);
+  const isRoom = useScreen(({ room }) => room);
+  const name = system ? (system.text['name'] ?? id) : says?.scenarios[id]?.name;
+  useSubject(isLesson ? null : (name ?? null));
+  if (!says || !system) return null;
+  const { tries = [] } = system.record;
+  return (
+    <section className="story" aria-label={says.tries}>
+      <button
+        type="button"
+        className="story-name"
+        aria-label={says.ofSystem({ name: name! })}
+        aria-expanded={open}
+        onClick={() => openPanel(open ? null : 'system')}
+      >
+        <span className="only-wide">{name}</span>
+        <span className="only-phone">{says.tries}</span>
+        <ToolIcon kind="down" />
+      </button>
+      {/* Presenter view offers the tries by its own key, and sets the caption itself. */}
+      {!isRoom && tries.length > 0 && (
+        <>
+          <CurrentTry key={id} says={says} tries={tries} />
+          <TryCaption says={says} tries={tries} />
+        </>
+      )}
+    </section>
+  );
+}
+
+interface Props {
+  readonly says: GalleryMessages;
+  readonly tries: readonly Try[];
+}
+
+function CurrentTry({ says, tries }: Props) {
+  const shell = useShell();
+  const words = useWords();
+  const shown = useScreen(({ showing }) => tries.findIndex(({ id }) => id === showing?.id));
+  const isPlaying = useScreen(({ showing }) => showing?.over === false);
+  // The chosen try follows the one that is shown, wherever that was started.
+  const [{ chosen, followed }, choose] = useState({ chosen: 0, followed: -1 });
+  if (followed !== shown) choose({ chosen: shown < 0 ? chosen : shown, followed: shown });
+  const one = tries[chosen] ?? tries[0]!;
+  const title = titleOf(shell.system?.text, one.id);
+  const canSkip = isPlaying && chosen === shown;
+  return (
+    <div className="story-try" data-playing={canSkip ? '' : undefined}>
+      <p aria-live="polite">
+        <span className="story-count">{`${chosen + 1}/${tries.length}`}</span> {title}
+      </p>
+      <button
+        type="button"
+        className="button story-show"
+        aria-label={canSkip ? says.skip : says.showThis({ title })}
+        onClick={() => (canSkip ? hurry(shell.app) : show(shell, one))}
+      >
+        {canSkip ? says.skip : says.show}
+      </button>
+      {tries.length > 1 && (
+        <button
+          type="button"
+          className="button quiet story-next"
+          aria-label={says.nextTry}
+          onClick={() => choose({ chosen: (chosen + 1) % tries.length, followed })}
+        >
+          {words.buttons.next}
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** Puts a try's captions in the caption's place, and then its ending with the way to the next try. */
+function TryCaption({ says, tries }: Props) {
+  const { app, screen, system } = useShell();
+  const { next: label } = useWords().buttons;
+  const said = useSaid();
+  const ended = useScreen(({ showing }) => (showing?.over ? showing.id : null));
+  useEffect(() => {
+    if (said === null) return undefined;
+    screen.setState({ told: said });
+    return () => screen.setState({ told: null });
+  }, [screen, said]);
+  const isEnding = ended !== null && said !== null;
+  useEffect(() => {
+    if (!isEnding) return undefined;
+    const next = tries[tries.findIndex(({ id }) => id === ended) + 1];
+    const press = (): void => {
+      // This button is about to go, and the focus would go with it.
+      if (next) show({ app, screen }, next);
+      else app.actions.openPanel('systems');
+      if (next) document.querySelector<HTMLElement>('.story-name')?.focus();
+    };
+    const name = `${label}: ${next ? titleOf(system?.text, next.id) : says.all}`;
+    screen.setState({ captionButton: { label, name, press } });
+    return () => screen.setState({ captionButton: null });
+  }, [app, screen, system, says, label, tries, ended, isEnding]);
+  return null;
+}
