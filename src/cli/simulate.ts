@@ -9,11 +9,7 @@ import {
   withPlainTimes,
 } from '../engine/index.ts';
 import type { Micros, Run, Scenario } from '../engine/index.ts';
-import {
-  builtInSystem,
-  COMMON_READINGS,
-  expandCrowd,
-} from '../engine/internal.ts';
+import { builtInSystem, COMMON_READINGS, expandCrowd } from '../engine/internal.ts';
 import type { Readings } from '../engine/internal.ts';
 import { ChromeTrace } from '../records/chrome-trace.ts';
 import { runText } from '../records/run-histories.ts';
@@ -131,7 +127,10 @@ function chosenRun(what: string, options: SimulateOptions, words: CliWords): Cho
   // What somebody saved goes on behind the story: up to there it is to be seen.
   const end = options.until ?? Math.max(scenario.value.duration, source.saved);
   const warnings = warningsOf(run, scenario.value, end, options, source, words);
-  const all = { ...COMMON_READINGS, ...(source.system ?? builtInSystem(scenario.value.name))?.readings };
+  const all = {
+    ...COMMON_READINGS,
+    ...(source.system ?? builtInSystem(scenario.value.name))?.readings,
+  };
   const known = Object.keys(all);
   const names = options.readings?.map((name) => choice(words, '--readings', name, known)) ?? known;
   const readings = Object.fromEntries(names.map((name) => [name, all[name]!]));

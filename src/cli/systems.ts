@@ -64,7 +64,9 @@ export async function systems(
   const rows: Row[] = [];
   for (const system of chosen) {
     const { name } = system.scenario;
-    const text = file ? { ...system.text?.en, ...system.text?.[language] } : await loadText(name, language);
+    const text = file
+      ? { ...system.text?.en, ...system.text?.[language] }
+      : await loadText(name, language);
     for (const { claim, borne } of await claimsOf(system, from, runs)) {
       const { id, range, mean } = claim;
       rows.push({
@@ -88,7 +90,10 @@ export async function systems(
 }
 
 /** For a claim without a sentence: its reading's label, with its strategy and variant. */
-function labelOf({ reading, strategy, variant }: SystemRecord['claims'][number], text: SystemText): string {
+function labelOf(
+  { reading, strategy, variant }: SystemRecord['claims'][number],
+  text: SystemText,
+): string {
   const setup = [
     strategy && (text[`choice.${strategy}`] ?? strategy),
     variant && (text[`variant.${variant}`] ?? variant),

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
 import type { Report } from '../../src/cli/report.ts';
-import { ALL_SYSTEMS } from '../../src/engine/internal.ts';
+import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 import { assign } from '../../src/engine/scenario/assign.ts';
 import { TRAINS } from '../../src/engine/systems/trains/index.ts';
 import { readSystemFile, systemText } from '../../src/files/system-file.ts';
@@ -27,7 +27,7 @@ function edited(changes: Record<string, unknown>): string {
   return JSON.stringify(file, null, 2);
 }
 
-test.each(ALL_SYSTEMS)('$scenario.name is read back as it was printed', (system) => {
+test.each(BUILT_IN_SYSTEMS)('$scenario.name is read back as it was printed', (system) => {
   const { scenario, variants, readings, claims } = system;
   const read = readSystemFile(systemText(system));
   expect(read.ok ? read.value.system : read).toEqual({ scenario, variants, readings, claims });

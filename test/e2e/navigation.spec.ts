@@ -1,7 +1,10 @@
 /** The header's destinations: how far away they are, their addresses and titles, and the browser's Back. */
 import type { Page } from '@playwright/test';
 import { en as share } from '../../src/words/share/en.ts';
-import { SYSTEM_WORDS } from '../../src/words/all-systems.ts';
+import { text as trains } from '../../src/engine/systems/trains/text/en.ts';
+import { text as trainsHiLatn } from '../../src/engine/systems/trains/text/hi-latn.ts';
+import { text as trainsHi } from '../../src/engine/systems/trains/text/hi.ts';
+import { en as gallery } from '../../src/words/gallery/en.ts';
 import type { WordsLanguage } from '../../src/words/load.ts';
 import { atRest, fragmentOf, runOf, shared } from './run-by-link.ts';
 import { CATALOGUES, speak } from './steps/languages.ts';
@@ -10,7 +13,7 @@ import { serveUnderSubPath } from './steps/plain-host.ts';
 import { expect, test } from './steps/test.ts';
 
 const { navigation: says, ...words } = CATALOGUES.en;
-const TRAINS = SYSTEM_WORDS['trains']!;
+const TRAINS = { en: trains, 'hi-Latn': trainsHiLatn, hi: trainsHi };
 
 const go = (page: Page, name: string): Promise<void> => on.destination({ page }, name).click();
 const titled = (page: Page, ...parts: string[]): Promise<void> =>
@@ -135,7 +138,7 @@ test('Back leads from a system to the gallery, and from India to the opening tha
   await expect(sign(page, 'delhi')).toBeVisible();
   await go(page, says.systems);
   await openTrains(page);
-  await expect(page.getByRole('dialog', { name: TRAINS.en.name })).toBeVisible();
+  await expect(on.button({ page }, gallery.ofSystem(trains))).toBeVisible();
   await page.goBack();
   await expect(page.getByRole('dialog', { name: says.systems })).toBeVisible();
   await page.goBack();
@@ -200,8 +203,8 @@ test('the gallery’s cards have maps and values before any preview runs, and it
   await page.reload();
   for (const name of ['mumbai-island-cut', 'india-dc-cut']) {
     await go(page, says.systems);
-    await on.rowOf({ page }, SYSTEM_WORDS[name]!.en.name).click();
-    await titled(page, SYSTEM_WORDS[name]!.en.name, says.systems);
+    await on.rowOf({ page }, gallery.scenarios[name]!.name).click();
+    await titled(page, gallery.scenarios[name]!.name, says.systems);
   }
 });
 

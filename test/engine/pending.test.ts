@@ -13,7 +13,8 @@ import type { Intervention, Run, Scenario, Setting, Simulation } from '../../src
 import { moneyIn, openIn, paymentsIn } from '../../src/engine/scenario/money.ts';
 import { PAYMENT_PROMISES } from '../../src/engine/swarm/raft/payment-promises.ts';
 import type { Knobs, Seen } from '../../src/engine/swarm/promise.ts';
-import { ANSWERS_LOST, upi, upiEvening } from '../../src/engine/systems/upi/scenario.ts';
+import { upiEvening } from '../../src/engine/systems/upi-evening/scenario.ts';
+import { ANSWERS_LOST, upi } from '../../src/engine/systems/upi/scenario.ts';
 
 const SECOND = 1_000_000;
 const s = (seconds: number): number => Math.round(seconds * SECOND);

@@ -8,7 +8,8 @@ import { MERGING } from '../../src/engine/systems/merging/index.ts';
 import { PAYTM } from '../../src/engine/systems/paytm/index.ts';
 import { runOf } from '../../src/engine/systems/runs.ts';
 import { TRAINS } from '../../src/engine/systems/trains/index.ts';
-import { UPI, UPI_EVENING } from '../../src/engine/systems/upi/index.ts';
+import { UPI_EVENING } from '../../src/engine/systems/upi-evening/index.ts';
+import { UPI } from '../../src/engine/systems/upi/index.ts';
 
 const SECOND = 1_000_000;
 type Test = (one: OperationRecord) => boolean;

@@ -2,16 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { SYSTEMS, borneOut, createSimulation, resolveScenario } from '../../src/engine/index.ts';
 import { ENGINE_REVISION } from '../../src/engine/index.ts';
-import {
-  ALL_SYSTEMS,
-  BUILT_IN_SYSTEMS,
-  distinct,
-  measureClaims,
-  runName,
-} from '../../src/engine/internal.ts';
+import { BUILT_IN_SYSTEMS, distinct, measureClaims, runName } from '../../src/engine/internal.ts';
 import { runOf } from '../../src/engine/systems/runs.ts';
 import { UPI } from '../../src/engine/systems/upi/index.ts';
-import { CLI_WORDS } from '../../src/words/cli/index.ts';
 
 test('a range bears three runs in a hundred outside it, one value none', () => {
   const nearly = [...Array.from({ length: 97 }, () => 5), 11, 11, 11];
@@ -36,22 +29,12 @@ const EVERY_DAY: Readonly<Record<string, readonly string[]>> = {
   'monsoon-2023': ['story'],
 };
 
-describe.each(ALL_SYSTEMS)('$scenario.name', (system) => {
-  const { scenario, variants, readings, claims } = system;
+describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
+  const { scenario, claims, preview = {} } = system;
 
-  test('is plain JSON', () => {
-    const record = { scenario, variants, readings, claims };
-    expect(JSON.parse(JSON.stringify(record))).toStrictEqual(record);
-  });
-
-  test('resolves, and says each of its claims in every language', () => {
-    const pictures = BUILT_IN_SYSTEMS.filter((one) => one === system).map(({ picture }) => picture);
-    for (const setup of distinct([...claims, ...pictures])) {
+  test('resolves in each of its setups', () => {
+    for (const setup of distinct([...claims, preview])) {
       expect(resolveScenario(runOf(system, setup, 1)).ok).toBe(true);
-    }
-    const ids = claims.map(({ id }) => id).toSorted();
-    for (const words of Object.values(CLI_WORDS)) {
-      expect(Object.keys(words.claims[scenario.name]!).toSorted()).toEqual(ids);
     }
   });
 

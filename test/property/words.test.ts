@@ -1,7 +1,7 @@
 /** The three catalogues: the same keys, numbers as promised, and the words we never use. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { SYSTEM_WORDS } from '../../src/words/all-systems.ts';
+import { loadTexts } from '../../src/ui/base/load-system.ts';
 import type { Rows } from '../../src/ui/panels/record.ts';
 import { count, duration, factor, list, moment, rupees } from '../../src/words/format.ts';
 import { loadMistakes } from '../../src/words/load-mistakes.ts';
@@ -226,9 +226,7 @@ const all = await Promise.all(
           mistakes: await loadMistakes(id),
           problems: await loadProblems(id),
           share: await loadShare(id),
-          systems: Object.fromEntries(
-            Object.entries(SYSTEM_WORDS).map(([name, says]) => [name, says[id]]),
-          ),
+          systems: await loadTexts(id),
           rows: Object.fromEntries(rows.map(([panel, { label }]) => [panel, label[id]])),
         }),
       ] as const,

@@ -47,7 +47,7 @@ describe('retired words', () => {
 
   test('are in no text', () => {
     const found = SOURCE_FILES.filter(
-      ([file, code]) => file.startsWith('words/') || code.includes("'hi-Latn'"),
+      ([file, code]) => /^words\/|\/text\//.test(file) || code.includes("'hi-Latn'"),
     ).flatMap(([file, code]) =>
       textsOf(code, file)
         .filter(([, text]) => !CODES.has(text))

@@ -1,9 +1,8 @@
 /** The run that an entry opens shows what the entry says it does. */
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { createSimulation, ladderOfRun, scenesOf, walk } from '../../src/engine/index.ts';
+import { SYSTEMS, createSimulation, ladderOfRun, scenesOf, walk } from '../../src/engine/index.ts';
 import type { Happening, Micros, RaftInside, Run, Simulation } from '../../src/engine/index.ts';
 import { playerOf } from '../../src/store/lesson/player.ts';
-import { GALLERY } from '../../src/store/run/gallery.ts';
 import { mistakesIn } from '../../src/store/run/broken.ts';
 import { seconds } from '../../src/store/run/small-runs.ts';
 import { createScreen } from '../../src/ui/base/screen.ts';
@@ -59,7 +58,7 @@ const noted = <Kind extends Happening['kind']>({ chronicle }: Simulation, kind: 
     .map(({ happening }) => happening)
     .filter((one): one is Extract<Happening, { kind: Kind }> => one.kind === kind);
 const numbers = (it: Simulation) =>
-  GALLERY.find(({ scenario }) => scenario.name === it.scenario.name)!.told(it);
+  SYSTEMS.find(({ scenario }) => scenario.name === it.scenario.name)!.told(it);
 const SOUTH = new Set(['nariman-point', 'worli']);
 /** Whether each request that began within these seconds was answered, by its side of the island cut. */
 function answered({ history, scenario }: Simulation, from: number, to: number) {

@@ -2,12 +2,11 @@
 import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
-import { SYSTEMS, createSimulation, resolveScenario } from '../../src/engine/index.ts';
+import { resolveScenario } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
 import { changesTo, setupOf } from '../../src/store/run/payment-settings.ts';
 import { tuned } from '../../src/store/run/tuning.ts';
 import type { Language } from '../../src/store/state/state.ts';
-import { SYSTEM_WORDS } from '../../src/words/all-systems.ts';
 import { loadPayments } from '../../src/words/load-payments.ts';
 import { openHouse } from './house.tsx';
 import type { House } from './house.tsx';
@@ -140,30 +139,4 @@ it('takes back one part of a strategy, and keeps the others', () => {
   const filed = { ...run, scenario: scenarioOf(run), settings: [] };
   const off = changesTo({ run: filed, scenario: filed.scenario }, { breaker: false });
   expect(setupOf(scenarioOf(tuned({ run: filed, parked: [] }, off).run)).breaker).toBe(false);
-});
-
-/** What each try of the small stage must come to. */
-const CAME: Readonly<Record<string, RegExp>> = {
-  way: /^It took \d+\sms\. Meera has ₹4,700, Divya ₹5,300\.$/,
-  pending: /^It ended after 22\.\d\ss.*Meera has ₹4,700, Divya ₹5,300\.$/,
-  returned: /not paid, after 22\.\d\ss\. Meera has ₹5,000, Divya ₹5,000\.$/,
-  hasty: /^Meera has ₹5,000, Divya ₹5,300\. ₹300 came from nowhere\./,
-  'two-phase': /^Aborted after 6\.\d\ss.*Divya ₹5,000\.$/,
-};
-const small = SYSTEMS.find(({ scenario }) => scenario.name === 'upi')!;
-
-it.each(small.tries)('the try $id comes to what is said of it', async ({ id }) => {
-  const house = await openUpi();
-  const { title, came } = SYSTEM_WORDS['upi']!.en.gallery!.tries[id]!;
-  house.theatre.app.actions.openPanel('system');
-  fireEvent.click(await screen.findByRole('button', { name: `Show me: ${title}` }, SOON));
-  await waitFor(() => {
-    house.settle();
-    expect(house.state().run.interventions.length).toBeGreaterThan(0);
-  }, SOON);
-  house.until(({ panel }) => panel === 'system');
-  const { run, playhead } = house.state();
-  const simulation = createSimulation(run);
-  simulation.runUntil(playhead);
-  expect(came!(small.told(simulation))).toMatch(CAME[id]!);
 });

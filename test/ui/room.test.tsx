@@ -1,8 +1,7 @@
 /** Shown to a room: one key, one button, leads from anywhere to the end of the story. */
 import { fireEvent, screen } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
-import { GALLERY } from '../../src/store/run/gallery.ts';
-import { SYSTEM_WORDS } from '../../src/words/all-systems.ts';
+import { builtInSystem, loadText } from '../../src/engine/internal.ts';
 import { openHouse } from './house.tsx';
 import type { House } from './house.tsx';
 
@@ -146,8 +145,9 @@ it('leads on from the end card, through what there is to try with a system, to t
   expect(house.state().beat).toBe('end');
   press('PageDown');
   house.until(({ scenario, replaying }) => scenario.name === 'trains' && replaying === null);
-  const { tries } = SYSTEM_WORDS['trains']!.en.gallery!;
-  for (const [id, { title, see }] of Object.entries(tries)) {
+  const text = await loadText('trains', 'en');
+  for (const { id, steps } of builtInSystem('trains')!.tries!) {
+    const [title, see] = [text[`try.${id}`], text[`try.${id}.see`]];
     press('PageDown');
     await screen.findByText(`Next: ${title}.`, {}, SOON);
     press('PageDown');
@@ -155,9 +155,6 @@ it('leads on from the end card, through what there is to try with a system, to t
     await screen.findByText(`${title}. ${see}`, {}, SOON);
     house.until(({ playing }) => playing);
     // Whoever presses on is led to each thing that is done, and to what came of it: nothing is skipped.
-    const { steps } = GALLERY.find(({ scenario }) => scenario.name === 'trains')!.oldTries.find(
-      (one) => one.id === id,
-    )!;
     const moments = new Set(steps.map(({ after }) => after)).size;
     if (id !== 'guess') {
       for (let presses = 0; presses < moments; presses++) {

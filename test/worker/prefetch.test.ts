@@ -169,16 +169,16 @@ describe('a prefetched mode', () => {
     expect(state().feed?.lines).toEqual(alone({ ...RUN, mode: 'ap' }, AT).chronicle);
   });
 
-  test('never stands beside the outcome of the mode before', () => {
+  test('never stands beside the readings of the mode before', () => {
     const link = encodeLink({ run: runOf({ scenario: 'merging', mode: 'ap' }), playhead: AT });
     const { app, state, rest, choose } = openAtRest({ fragment: link.ok ? link.value : '' });
-    app.actions.travel({ kind: 'outcome', wanted: true });
+    app.actions.travel({ kind: 'readings', readings: ['{"measure":"ok"}'], wanted: true });
     rest();
-    expect(state().travels?.outcome).toBeTruthy();
+    expect(state().travels?.readings).toBeTruthy();
     expect(choose('cp')).toBe(0);
-    expect(state().travels?.outcome).toBeNull();
+    expect(state().travels?.readings).toBeNull();
     rest();
-    expect(state().travels?.outcome).toBeTruthy();
+    expect(state().travels?.readings).toBeTruthy();
   });
 
   test('gets an understudy in the place of that of the mode before', () => {

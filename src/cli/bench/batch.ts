@@ -1,6 +1,6 @@
 /** P19: a batch of runs that asks only for availability and latency, beside the same runs at the baseline. */
 import type { Run } from '../../engine/index.ts';
-import { namedReadings, simulationFor, valuesOf } from '../../engine/internal.ts';
+import { COMMON_READINGS, simulationFor, valuesOf } from '../../engine/internal.ts';
 import { NO_BASELINE, bothEngines } from './baseline.ts';
 import { interleaved, measured, notMeasured } from './rows.ts';
 import type { Row } from './rows.ts';
@@ -18,11 +18,13 @@ export async function batchSpeed(root: string): Promise<Row> {
   const [, baseline] = (await bothEngines(root)) ?? [];
   if (!baseline) return notMeasured('P19', NO_BASELINE);
   const heavy = (run: Run): Run => ({ ...run, settings: [{ path: 'crowd.size', value: 200 }] });
-  const readings = namedReadings(SCENARIO);
   const today = (): void => {
-    const simulation = simulationFor(heavy(freshRun(SCENARIO, 'ap')), Object.values(readings));
+    const simulation = simulationFor(
+      heavy(freshRun(SCENARIO, 'ap')),
+      Object.values(COMMON_READINGS),
+    );
     simulation.runUntil(simulation.scenario.duration);
-    valuesOf(readings, simulation);
+    valuesOf(COMMON_READINGS, simulation);
   };
   const then = (): void => void baseline.runToEnd(heavy(baseline.freshRun(SCENARIO, 'ap')));
   const [todayMs, baselineMs] = interleaved([today, then], ROUNDS, cpuMs);

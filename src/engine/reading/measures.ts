@@ -240,7 +240,10 @@ export const MEASURES: {
   postingDelay(run, filter) {
     const { found, operations } = discrepancies(run, { ...filter, kind: 'late' });
     const delays = found.map(({ paidAt, payments }) => (paidAt! - payments[0]!.at) / 1000);
-    return { value: found.length === 0 ? null : delays.reduce((a, b) => Math.max(a, b)), operations };
+    return {
+      value: found.length === 0 ? null : delays.reduce((a, b) => Math.max(a, b)),
+      operations,
+    };
   },
   moneyCreated: (run) => result(moneyIn(run)?.made ?? null),
   breaches(run, { invariant }) {

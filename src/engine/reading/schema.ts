@@ -83,7 +83,11 @@ function readingWith(more: v.ObjectEntries) {
     ...taking(['prepared'], { ...filter, participant: names }),
     ...taking(['completionTime'], { ...filter, since: moment }),
     ...taking(['stored', 'siblings'], replicas),
-    ...taking(['replicas'], { ...replicas, holding: optional(v.union([amount, list(text, LIMITS.keys)])), containing: optional(list(text, LIMITS.keys, 1)) }),
+    ...taking(['replicas'], {
+      ...replicas,
+      holding: optional(v.union([amount, list(text, LIMITS.keys)])),
+      containing: optional(list(text, LIMITS.keys, 1)),
+    }),
     ...taking(['discrepancies', 'discrepancyAmount'], { ...keys, kind, above: optional(amount) }),
     ...taking(['covered', 'postingDelay'], keys),
     ...taking(['moneyCreated', 'partitionTime'], {}),
@@ -91,7 +95,11 @@ function readingWith(more: v.ObjectEntries) {
     ...taking(['convergenceTime', 'elapsed'], { since: moment }),
   ] as v.VariantOptions<'measure'>);
   const parts = (most: number) =>
-    v.pipe(v.array(v.lazy((data) => (typeof data === 'number' ? amount : part))), v.minLength(2), v.maxLength(most));
+    v.pipe(
+      v.array(v.lazy((data) => (typeof data === 'number' ? amount : part))),
+      v.minLength(2),
+      v.maxLength(most),
+    );
   const operation = v.variant(
     'op',
     ['plus', 'minus', 'min', 'max', 'ratio'].map((op) =>

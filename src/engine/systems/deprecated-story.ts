@@ -50,7 +50,6 @@ export interface Try {
   readonly from: Micros;
 }
 
-
 /** A step that changes settings has no released form, and is left out. */
 export const releasedTry = ({ id, from, view, host, steps }: story.Try): Try => ({
   id,
@@ -61,7 +60,9 @@ export const releasedTry = ({ id, from, view, host, steps }: story.Try): Try => 
     if (action?.kind === 'settings') return [];
     const deed: Deed =
       action?.kind === 'mode' ? { kind: 'rule', mode: action.mode } : (action ?? { kind: 'watch' });
-    return [{ after, deed, ...(say !== undefined && { turns: true }), ...(pause && { holds: true }) }];
+    return [
+      { after, deed, ...(say !== undefined && { turns: true }), ...(pause && { holds: true }) },
+    ];
   }),
 });
 
@@ -71,7 +72,10 @@ export type Told = (simulation: Simulation) => Readonly<Record<string, number>>;
 const valueIn =
   (readings: Readonly<Record<string, Reading>>, simulation: Simulation) =>
   (reading: string | Reading, factor = 1, none = 0): number => {
-    const { value } = evaluate(typeof reading === 'string' ? readings[reading]! : reading, simulation);
+    const { value } = evaluate(
+      typeof reading === 'string' ? readings[reading]! : reading,
+      simulation,
+    );
     return value === null ? none : Math.round(value * factor * 1000) / 1000;
   };
 

@@ -89,7 +89,9 @@ function released(system: record.SystemRecord): System {
     scenario,
     runs: Object.fromEntries(runs),
     claims,
-    ...(!isObserved(system.claims.map(({ reading }) => readings[reading]!)) && { unmeasured: true }),
+    ...(!isObserved(system.claims.map(({ reading }) => readings[reading]!)) && {
+      unmeasured: true,
+    }),
     picture: runName(system, picture),
     tries: tries.map(releasedTry),
     told: TOLD[scenario.name]!,

@@ -116,8 +116,7 @@ function EndPlace() {
   return EndCard && createElement(EndCard);
 }
 
-const loadPlate: Load<ComponentType> = async () =>
-  (await import('../page/system/story.tsx')).Story;
+const loadPlate: Load<ComponentType> = async () => (await import('../page/system/story.tsx')).Story;
 
 /** Only over another map than the opening's: the others know what can be tried with them. */
 function SystemPlace() {

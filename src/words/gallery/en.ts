@@ -21,23 +21,26 @@ export const en = {
   all: 'All systems',
   /** The built-in scenarios that are no system. */
   scenarios: {
- "mumbai": {
-  "name": "Mumbai",
-  "summary": "Five data centres, one replica in each. Two phones share a wallet."
- },
- "mumbai-island-cut": {
-  "name": "Mumbai: South Mumbai is cut off",
-  "summary": "Ten customers share five wallets. A network partition cuts South Mumbai off from 10 s to 30 s."
- },
- "india": {
-  "name": "India",
-  "summary": "Mumbai, Delhi and Bengaluru with three replicas each. A phone in every city and one in Indore."
- },
- "india-dc-cut": {
-  "name": "India: Delhi is cut off",
-  "summary": "Twelve customers whose wallets are used from every city. A network partition cuts Delhi off from 10 s to 30 s."
- }
-} as Readonly<Record<string, { readonly name: string; readonly summary: string }>>,
+    mumbai: {
+      name: 'Mumbai',
+      summary: 'Five data centres, one replica in each. Two phones share a wallet.',
+    },
+    'mumbai-island-cut': {
+      name: 'Mumbai: South Mumbai is cut off',
+      summary:
+        'Ten customers share five wallets. A network partition cuts South Mumbai off from 10 s to 30 s.',
+    },
+    india: {
+      name: 'India',
+      summary:
+        'Mumbai, Delhi and Bengaluru with three replicas each. A phone in every city and one in Indore.',
+    },
+    'india-dc-cut': {
+      name: 'India: Delhi is cut off',
+      summary:
+        'Twelve customers whose wallets are used from every city. A network partition cuts Delhi off from 10 s to 30 s.',
+    },
+  } as Readonly<Record<string, { readonly name: string; readonly summary: string }>>,
 };
 
 /** What every language must provide: a missing key or parameter does not compile. */

@@ -10,9 +10,11 @@ import { APART, CITIES, CUT, LIKED_UNTIL, SEATS } from './scenario.ts';
 const ITEM = 'candles';
 const LINES = { meera: 'Meera brings sweets.', kabir: 'Kabir brings lamps.' } as const;
 
-const likesByCity = CITIES.map(
-  (city): Reading => ({ measure: 'stored', key: 'likes', host: `${city}-1` }),
-);
+const likesByCity = CITIES.map((city): Reading => ({
+  measure: 'stored',
+  key: 'likes',
+  host: `${city}-1`,
+}));
 const lowest = { op: 'min', of: likesByCity } as const;
 const highest = { op: 'max', of: likesByCity } as const;
 const likes = { measure: 'ok', key: 'likes' } as const;

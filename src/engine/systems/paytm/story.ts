@@ -8,8 +8,7 @@ import { ACCOUNT, CARD, CUT, NORTH_OFF, WALLET, pays } from './scenario.ts';
 const wallet = { service: 'wallet', operation: 'write' } as const;
 const count = (measure: 'requests' | 'ok', filter: Filter) =>
   ({ measure, ...filter, unit: 'count' }) as const;
-const cutOff = (service: string) =>
-  ({ service, operation: 'write', minority: true }) as const;
+const cutOff = (service: string) => ({ service, operation: 'write', minority: true }) as const;
 const rupees = { measure: 'discrepancyAmount', unit: 'rupees' } as const;
 
 export const STORY_READINGS: Readings = {
@@ -56,10 +55,10 @@ const FAMILY: readonly Ending[] = [
 ];
 
 const WALLET_ENDINGS: readonly Ending[] = [
-    { if: [['wallet-requests', 'is', 0]], say: 'end.no-payments', continues: true },
-    { if: [['wallet-requests', '>=', 1]], say: 'end.answered', continues: true },
-    { if: [['overdrafts', '>=', 1]], say: 'end.overdrafts', continues: true },
-    { if: [['lost-rupees', '>=', 1]], say: 'end.lost', continues: true },
+  { if: [['wallet-requests', 'is', 0]], say: 'end.no-payments', continues: true },
+  { if: [['wallet-requests', '>=', 1]], say: 'end.answered', continues: true },
+  { if: [['overdrafts', '>=', 1]], say: 'end.overdrafts', continues: true },
+  { if: [['lost-rupees', '>=', 1]], say: 'end.lost', continues: true },
 ];
 
 /** Divya pays once the south has had the time to elect a leader, if it needs one. */
@@ -123,7 +122,10 @@ export const STORY: Story = {
         step(7000, repair, 'try.neft.2'),
         step(10_000),
       ],
-      endings: [{ if: [['family-neft-delay', '>=', 0]], say: 'end.neft-late' }, { say: 'end.neft' }],
+      endings: [
+        { if: [['family-neft-delay', '>=', 0]], say: 'end.neft-late' },
+        { say: 'end.neft' },
+      ],
     },
     {
       id: 'crowd',
@@ -139,8 +141,5 @@ export const STORY: Story = {
       endings: WALLET_ENDINGS,
     },
   ],
-  endings: [
-    ...WALLET_ENDINGS,
-    { if: [['minority-requests', '>=', 1]], say: 'end.minority' },
-  ],
+  endings: [...WALLET_ENDINGS, { if: [['minority-requests', '>=', 1]], say: 'end.minority' }],
 };

@@ -84,4 +84,3 @@ export const CLAIMS = [
   wholeUnder('slow-bank')('slow-given-back', 'refunded', [50, 115], ALL_FINISHED),
   wholeUnder('slow-bank-limit')('limit-given-back', 'refunded', [0, 3], ALL_FINISHED),
 ];
-

@@ -90,7 +90,14 @@ export const STORY: Story = {
   ],
   endings: [
     { if: [['timed-out', 'is', 0]], say: 'end.none-pending', continues: true },
-    { if: [['timed-out', '>=', 1], ['last-resolved-at', 'is', null]], say: 'end.pending', continues: true },
+    {
+      if: [
+        ['timed-out', '>=', 1],
+        ['last-resolved-at', 'is', null],
+      ],
+      say: 'end.pending',
+      continues: true,
+    },
     { if: [['last-resolved-at', '>=', 0]], say: 'end.resolved', continues: true },
     ...MONEY_ENDINGS,
     { if: [['pending', '>=', 1]], say: 'end.still-pending' },

@@ -144,7 +144,13 @@ const SIDES = [
 export const ANSWERS_LOST = { id: 'answers-lost', fibres: BANK_LINE, oneWay: true, groups: SIDES };
 
 /** The friends, and beside them a crowd whose members pay by this workload. */
-export const network = (name: string, duration: number, crowd: Customers, checks: Checks, workload?: (name: string, city: BankCity) => Workload): Scenario => ({
+export const network = (
+  name: string,
+  duration: number,
+  crowd: Customers,
+  checks: Checks,
+  workload?: (name: string, city: BankCity) => Workload,
+): Scenario => ({
   version: 1,
   name,
   duration,

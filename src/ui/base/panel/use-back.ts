@@ -4,12 +4,10 @@ import { isPage, pageIn } from '../../../store/state/destinations.ts';
 import type { Panel } from '../../../store/state/panels.ts';
 import { enter, leave } from '../back.ts';
 import { useShell } from '../context.ts';
-import { BESIDE_MAP } from '../screen.ts';
 import { PanelBefore } from './before.ts';
 
 function stepsTo(panel: Panel, before: readonly Panel[], embedded: boolean): readonly Panel[] {
-  // Beside its map a system's panel is part of that system's page.
-  if (panel === 'system') return matchMedia(BESIDE_MAP).matches ? [] : [panel];
+  if (panel === 'system') return [panel];
   // A page has an entry of its own already.
   return [...before, panel].filter((one) => embedded || !isPage(one));
 }

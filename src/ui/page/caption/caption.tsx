@@ -40,7 +40,12 @@ export function Caption() {
       </span>
       {text.small !== null && <small>{linkTerms(text.small)}</small>}
       {button && (
-        <button type="button" className="button caption-button" aria-label={button.name} onClick={button.press}>
+        <button
+          type="button"
+          className="button caption-button"
+          aria-label={button.name}
+          onClick={button.press}
+        >
           {button.label}
         </button>
       )}

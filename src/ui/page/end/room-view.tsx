@@ -94,7 +94,8 @@ function useLed(says: RoomMessages): string | null {
   return useApp(
     useShallow((state) => {
       if (state.beat !== null && state.beat !== 'end') return null;
-      if (shown.offered) return texts && thingText(shell, says, texts, nextThing(shell, screen, shown));
+      if (shown.offered)
+        return texts && thingText(shell, says, texts, nextThing(shell, screen, shown));
       if (state.beat !== null || said !== null) return said;
       const price = priceOf(state, shown);
       return price && says.dailyPrice(price);

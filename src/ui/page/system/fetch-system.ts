@@ -16,7 +16,9 @@ export async function fetchSystem({
     import('../own.ts').then(({ loadOwn }) => loadOwn('bill', words, language)),
     import('../../../words/kept/page/index.ts').then(({ wordsAbout }) =>
       Promise.all(
-        BUILT_IN_SYSTEMS.map(({ scenario }) => wordsAbout(words, language, lookedAt(scenario).kept)),
+        BUILT_IN_SYSTEMS.map(({ scenario }) =>
+          wordsAbout(words, language, lookedAt(scenario).kept),
+        ),
       ),
     ),
   ]);

@@ -43,14 +43,20 @@ function afterThis(state: State): Thing {
 }
 
 /** In their order, the story last: what has been shown already is not among them. */
-export function thingsToShow({ app, system }: Pick<ShellContext, 'app' | 'system'>, screen: Screen): readonly Thing[] {
+export function thingsToShow(
+  { app, system }: Pick<ShellContext, 'app' | 'system'>,
+  screen: Screen,
+): readonly Thing[] {
   const state = app.store.getState();
   const { slice, scenario, run, lanes, lock } = state;
   const story: Thing = { kind: 'story' };
   if (lock !== 'none') return [story];
   if (state.beat !== null) return [afterThis(state)];
   if (system)
-    return [...(system.record.tries ?? []).map(({ id }): Thing => ({ kind: 'try', id })), afterThis(state)];
+    return [
+      ...(system.record.tries ?? []).map(({ id }): Thing => ({ kind: 'try', id })),
+      afterThis(state),
+    ];
   const isCut = slice.groups.length > 1;
   const wasCut = run.interventions.some(({ kind }) => kind === 'cut');
   const since = isCut ? (slice.cutSince ?? 0) : 0;

@@ -21,7 +21,11 @@ import './systems.css';
 /** With the cards' maps, so that no card is drawn empty first. */
 const loadWithMaps: Load<GalleryMessages & { readonly texts: Texts }> = async (language) => {
   const maps = BUILT_IN_SYSTEMS.map(({ scenario }) => fetchAtlas(scenario));
-  const [says, texts] = await Promise.all([loadGallery(language), loadTexts(language), Promise.allSettled(maps)]);
+  const [says, texts] = await Promise.all([
+    loadGallery(language),
+    loadTexts(language),
+    Promise.allSettled(maps),
+  ]);
   return { ...says, texts };
 };
 
@@ -49,10 +53,16 @@ export function SystemsPanel() {
 
 function Scripted({ name, text }: { readonly name: string; readonly text: SystemText }) {
   const { app } = useShell();
-  return <DeedRow name={text['name']!} means={text['summary']!} onPress={() => openSystem(app, name)} />;
+  return (
+    <DeedRow name={text['name']!} means={text['summary']!} onPress={() => openSystem(app, name)} />
+  );
 }
 
-function Card(props: { readonly says: GalleryMessages; readonly system: SystemRecord; readonly text: SystemText }) {
+function Card(props: {
+  readonly says: GalleryMessages;
+  readonly system: SystemRecord;
+  readonly text: SystemText;
+}) {
   const { says, system, text } = props;
   const { app, language } = useShell();
   const { scenario } = system;

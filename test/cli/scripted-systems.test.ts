@@ -1,4 +1,4 @@
-/** The systems that the page does not list: by name, as a printed file, and as a link. */
+/** Systems whose scenario plays its timeline: by name, as a printed file, and as a link. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,7 +7,7 @@ import type { Report } from '../../src/cli/report.ts';
 import { simulate } from '../../src/cli/simulate.ts';
 import { systems } from '../../src/cli/systems.ts';
 import type { Finding } from '../../src/cli/usage.ts';
-import { COMMAND_LINE_SYSTEMS } from '../../src/engine/internal.ts';
+import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 import { decodeLink } from '../../src/share/link.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'cap-local-system-'));
@@ -18,7 +18,7 @@ async function reportOf(...options: string[]): Promise<Report> {
   return { ...(JSON.parse(text) as Report), wallMs: 0 };
 }
 
-test.each(COMMAND_LINE_SYSTEMS)(
+test.each(BUILT_IN_SYSTEMS.filter(({ scenario, freePlay }) => !freePlay && scenario.timeline[0]))(
   '$scenario.name gives one run by its name, its printed file and its link',
   async ({ scenario, readings }) => {
     const report = await reportOf(scenario.name.toUpperCase());
@@ -30,9 +30,8 @@ test.each(COMMAND_LINE_SYSTEMS)(
     const { link: _, ...result } = report;
     expect(await reportOf(path)).toMatchObject(result);
 
-    // The page knows nothing of these systems, so the link holds the scenario itself.
     const link = decodeLink(report.link!);
-    expect(link.ok && link.value.run.scenario).toEqual(scenario);
+    expect(link.ok && link.value.run.scenario).toBe(scenario.name);
     expect((await reportOf(report.link!)).traceHash).toBe(report.traceHash);
   },
 );

@@ -1,0 +1,173 @@
+/** Every built-in record is plain data, and all that it or its text refers to exists. */
+import { describe, expect, test } from 'vitest';
+import { BUILT_IN, ENGINE_REVISION, resolveScenario } from '../../src/engine/index.ts';
+import { BUILT_IN_SYSTEMS, endingOf, loadText, readingsIn } from '../../src/engine/internal.ts';
+import type { SystemRecord, SystemText, Try } from '../../src/engine/internal.ts';
+import { readingsIn as readingsOfConditions } from '../../src/engine/lesson/conditions.ts';
+import { TRAINS } from '../../src/engine/systems/trains/index.ts';
+
+/** Each reference that leads nowhere. */
+function missingIn(system: SystemRecord, text: SystemText): string[] {
+  const { scenario, tries = [], scoreboard = [], choices = [], views = [], grid } = system;
+  const endings = [system, ...tries].flatMap((one) => one.endings ?? []);
+  const steps = tries.flatMap((one) => one.steps);
+  const keys = Object.keys(text);
+  const after = (prefix: string): string[] =>
+    keys.filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length));
+  const run = {
+    scenario,
+    settings: [],
+    seed: 1,
+    interventions: [],
+    engineRevision: ENGINE_REVISION,
+  };
+  const resolved = resolveScenario(run);
+  const { services, hosts } = resolved.ok ? resolved.value : scenario;
+  const conditions = [
+    ...endings.flatMap((one) => one.if ?? []),
+    ...scoreboard.flatMap(({ must }) => (must ? [must] : [])),
+  ];
+  const references: [what: string, named: readonly string[], known: readonly string[]][] = [
+    [
+      'text',
+      [
+        'name',
+        'about',
+        ...tries.flatMap(({ id }) => [`try.${id}`, `try.${id}.see`]),
+        ...[...steps, ...endings].flatMap(({ say }) => say ?? []),
+        ...after('said.').map((n) => `measured.${n}`),
+        ...scoreboard.map(({ reading }) => `reading.${reading}`),
+      ],
+      keys,
+    ],
+    [
+      'reading',
+      [
+        ...Object.values(text).flatMap(readingsIn),
+        ...readingsOfConditions(conditions),
+        ...[...scoreboard, ...system.claims].map(({ reading }) => reading),
+        ...(grid?.cell ?? []),
+        ...after('reading.'),
+      ],
+      Object.keys(system.readings),
+    ],
+    ['claim', after('claim.'), system.claims.map(({ id }) => id)],
+    [
+      'strategy',
+      [
+        ...choices,
+        ...steps.flatMap(({ action }) => (action?.kind === 'strategy' ? [action.name] : [])),
+      ],
+      Object.keys(scenario.strategies ?? {}),
+    ],
+    ['host', tries.flatMap(({ host }) => host ?? []), hosts.map(({ id }) => id)],
+    [
+      'view',
+      [...views, ...tries.flatMap(({ view }) => view ?? [])].map(
+        ({ service, key }) => `${service}/${key}`,
+      ),
+      Object.entries(services).flatMap(([id, { initial }]) =>
+        Object.keys(initial).map((key) => `${id}/${key}`),
+      ),
+    ],
+  ];
+  return references.flatMap(([what, named, known]) =>
+    [...new Set(named)].filter((name) => !known.includes(name)).map((name) => `${what} ${name}`),
+  );
+}
+
+const placeholdersOf = (text: SystemText) =>
+  Object.fromEntries(
+    Object.entries(text).map(([key, template]) => [key, [...new Set(readingsIn(template))].sort()]),
+  );
+
+describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
+  const { name } = system.scenario;
+
+  test('is plain JSON', () => {
+    expect(JSON.parse(JSON.stringify(system))).toStrictEqual(system);
+  });
+
+  test.each(['hi-Latn', 'hi'] as const)(
+    'has the keys and placeholders of English in %s',
+    async (language) => {
+      const [english, other] = await Promise.all([loadText(name, 'en'), loadText(name, language)]);
+      expect(placeholdersOf(other)).toEqual(placeholdersOf(english));
+    },
+  );
+
+  test('refers only to what exists', async () => {
+    expect(missingIn(system, await loadText(name, 'en'))).toEqual([]);
+  });
+
+  test('lists the steps of each try in order of time', () => {
+    const times = (system.tries ?? []).map(({ steps }) => steps.map(({ after }) => after));
+    expect(times).toEqual(times.map((one) => one.toSorted((a, b) => a - b)));
+  });
+});
+
+test('planted references that lead nowhere are found', async () => {
+  const planted: Try = {
+    id: 'wait',
+    from: 0,
+    host: 'moon',
+    view: { service: 'boards', key: 'price' },
+    steps: [{ after: 0, action: { kind: 'strategy', name: 'pray' }, say: 'try.wait.9' }],
+    endings: [{ if: [['luck', 'is', 0]], say: 'end.mixed' }],
+  };
+  const text = { ...(await loadText('trains', 'en')), why: '{fate}', 'claim.gone': 'Gone' };
+  expect(missingIn({ ...TRAINS, tries: [planted] }, text)).toEqual([
+    'text try.wait.9',
+    'reading fate',
+    'reading luck',
+    'claim gone',
+    'strategy pray',
+    'host moon',
+    'view boards/price',
+  ]);
+});
+
+test('links keep the positions of the built-in scenarios', () => {
+  expect(BUILT_IN.slice(0, 11).map(({ name }) => name)).toEqual([
+    'mumbai',
+    'mumbai-island-cut',
+    'india',
+    'india-dc-cut',
+    'trains',
+    'merging',
+    'upi',
+    'upi-evening',
+    'paytm',
+    'whatif',
+    'monsoon-2023',
+  ]);
+});
+
+describe('the ending of a run', () => {
+  const endings = [
+    { if: [['n', '>=', 2]], say: 'many', continues: true },
+    { if: [['n', '>=', 1]], say: 'some' },
+    { say: 'none' },
+  ] as const;
+  const tried: Try = {
+    id: 'a',
+    from: 0,
+    steps: [],
+    endings: [{ if: [['n', 'is', 1]], say: 'own' }],
+  };
+
+  test.each([
+    [0, ['none']],
+    [null, ['none']],
+    [1, ['some']],
+    [2, ['many', 'some']],
+  ])('is the first that holds, and what continues it: %s', (n, keys) => {
+    expect(endingOf({ endings }, undefined, { n })).toEqual(keys);
+  });
+
+  test('is the try’s own if one of those holds, and otherwise the system’s', () => {
+    expect(endingOf({ endings }, tried, { n: 1 })).toEqual(['own']);
+    expect(endingOf({ endings }, tried, { n: 0 })).toEqual(['none']);
+    expect(endingOf({}, tried, { n: 0 })).toEqual([]);
+  });
+});

@@ -1,0 +1,78 @@
+/** Every try of every built-in system, played by the application without a page. */
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { createSimulation } from '../../src/engine/index.ts';
+import { BUILT_IN_SYSTEMS, endingOf, loadText, valuesOf } from '../../src/engine/internal.ts';
+import type { SystemRecord, Try } from '../../src/engine/internal.ts';
+import { createScreen } from '../../src/ui/base/screen.ts';
+import { filled } from '../../src/ui/base/system.ts';
+import { show } from '../../src/ui/panels/systems/show.ts';
+import { openTheatre } from '../worker/theatre.ts';
+
+/** What a try must end with, by system and id. One that is not here only needs an ending. */
+const ENDINGS: Readonly<Record<string, RegExp>> = {
+  'trains wait': /^The minority side was unavailable: [1-9]\d* reads refused/,
+  'trains guess': /^The minority side stayed available: .* [1-9]\d* of them stale\.$/,
+  'trains say-how-old': /^Of \d+ reads .* [1-9]\d* were answered .* [1-9]\d* were refused/,
+  'trains control': /^The control room tried [1-9]\d* writes?; none got through\./,
+  'merging alone': /The replicas have diverged: they say from [\d,]+ to [\d,]+\.$/,
+  'merging together': /^All three replicas converged on [\d,]+, and no like is lost\.$/,
+  'merging later-wins': /^All three replicas converged on .*: [\d,]+ are lost writes\.$/,
+  'merging list': /in 3 of 3 cities\. In an OR-Set, an add wins/,
+  'merging page': /in 3 of 3 cities\.$/,
+  'merging seats': /^Oversold: 90 seats, promised to 270 people; 180 have none\.$/,
+  'upi way': /^It took \d+\sms\. Meera has ₹4,700, Divya ₹5,300\.$/,
+  'upi pending': /^It ended after 22\.\d\ss.*Meera has ₹4,700, Divya ₹5,300\.$/,
+  'upi returned': /not paid, after 22\.\d\ss\. Meera has ₹5,000, Divya ₹5,000\.$/,
+  'upi hasty': /^Meera has ₹5,000, Divya ₹5,300\. ₹300 came from nowhere\./,
+  'upi two-phase': /^Aborted after 6\.\d\ss.*Divya ₹5,000\.$/,
+  'upi-evening evening': /^Were Pending: 1\d\d\. Paid since: [1-9].* No rupee was created or lost/,
+  'paytm both': /^Told “Paid”: 2 of 2\. .* -₹100\. They owe it ₹100\.$/,
+  'paytm later-wins': /^Told “Paid”: 2 of 2\. .* ₹100\. .* ₹200 was never debited\.$/,
+  'paytm shared-out': /^Told “Paid”: 1 of 2\. .* ₹250\. .* costs availability\.$/,
+  'paytm majority': /^Told “Paid”: 1 of 2\. .* ₹100\. .* costs availability\.$/,
+  'paytm card': /the shop loses ₹300\.$/,
+  'paytm neft': /was paid after 12\.0\ss\./,
+  'paytm crowd': /The price: ₹[\d,]+ below zero, in [1-9]\d* of 5\d wallets\.$/,
+};
+
+function play({ scenario }: SystemRecord, one: Try) {
+  const theatre = openTheatre({ frameMs: 200 });
+  const { app } = theatre;
+  onTestFinished(app.stop);
+  app.actions.skipOpening();
+  app.actions.openStage(scenario.name);
+  theatre.until((now) => now.scenario.name === scenario.name && now.replaying === null);
+  const screen = createScreen();
+  const captions = new Set<string>();
+  screen.subscribe(({ showing }) => showing?.say && captions.add(showing.say));
+  show({ app, screen }, one);
+  theatre.until(() => screen.getState().showing?.over === true, 300_000);
+  return { captions: [...captions], ...theatre.state() };
+}
+
+describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
+  it.each(system.tries ?? [])('$id reaches each caption, and stops at an ending', async (one) => {
+    const { captions, run, playhead, playing, parked } = play(system, one);
+    expect(captions).toEqual(one.steps.flatMap(({ say }) => say ?? []));
+    expect({ playing, parked }).toEqual({ playing: false, parked: [] });
+
+    const simulation = createSimulation(run);
+    simulation.runUntil(playhead);
+    const values = valuesOf(system.readings, simulation);
+    const text = await loadText(system.scenario.name, 'en');
+    const ending = endingOf(system, one, values)
+      .map((key) => filled(text[key]!, system.readings, values))
+      .join(' ');
+    expect(ending).toMatch(ENDINGS[`${system.scenario.name} ${one.id}`] ?? /\S/);
+    // A reading without a value.
+    expect(ending).not.toContain('—');
+  });
+
+  it('has a try for each ending that is expected of it', () => {
+    const { name } = system.scenario;
+    const expected = Object.keys(ENDINGS).filter((key) => key.startsWith(`${name} `));
+    expect((system.tries ?? []).map(({ id }) => `${name} ${id}`)).toEqual(
+      expect.arrayContaining(expected),
+    );
+  });
+});
