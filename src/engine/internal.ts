@@ -1,6 +1,7 @@
 /** What the page and the command line use beyond index.ts. Unlike that, it may change in any release. */
 export { COMMON_READINGS, simulationFor, valuesOf } from './reading/evaluate.ts';
 export type { Readings } from './reading/types.ts';
+export type { FlowsSeen, Link, Trail, TrailCall } from './scenario/flows-seen.ts';
 export { expandCrowd } from './scenario/crowd.ts';
 export { releasedUnit, runName } from './systems/deprecated.ts';
 export { BUILT_IN_SYSTEMS, builtInSystem } from './systems/index.ts';

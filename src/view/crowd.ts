@@ -4,8 +4,8 @@ import { contains, distance, grown, holds, squareAround } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 import type { MapLayout } from './layout.ts';
 
-/** What became of a client's last request; `none` before its first answer. */
-export type ClientOutcome = 'none' | 'answered' | 'refused' | 'unknown';
+/** What became of a client's last request; `none` before its first answer. `overdrawn`: its key is below zero. */
+export type ClientOutcome = 'none' | 'answered' | 'refused' | 'unknown' | 'overdrawn';
 
 export interface CrowdSpots {
   readonly radius: number;
@@ -74,6 +74,7 @@ export function clientMark(outcome: ClientOutcome, at: Point, radius: number): s
   const d = 2 * r;
   if (outcome === 'refused')
     return `M${x} ${y}m${-arm / 2} ${-arm / 2}l${arm} ${arm}m0 ${-arm}l${-arm} ${arm}`;
+  if (outcome === 'overdrawn') return `M${x} ${y}m-${r} -${r}h${d}v${d}h-${d}Z`;
   if (outcome === 'unknown') return `M${x} ${y}m0 -${r}l${r} ${d}h-${d}Z`;
   return `M${x} ${y}m-${r} 0a${r} ${r} 0 1 0 ${d} 0a${r} ${r} 0 1 0 -${d} 0`;
 }

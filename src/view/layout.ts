@@ -38,6 +38,8 @@ export interface SignText {
   readonly lamps?: number;
   /** With a line for how old its value is. */
   readonly aged?: boolean;
+  /** What that line says, where the sign must be as wide. */
+  readonly note?: string;
   /** The longest name that its tag may show once it leads; absent = a flag alone. */
   readonly tag?: string;
 }

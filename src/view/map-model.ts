@@ -20,6 +20,11 @@ export interface SignModel {
   readonly room?: string;
   /** How old the value is, in words; '' while there is none. Absent: nobody is told. */
   readonly age?: string;
+  /** What the value is, or whose; in the place of `age`. */
+  readonly note?: string;
+  /** It shows another service than the one that is looked at. */
+  readonly isOtherService?: boolean;
+  readonly isNegative?: boolean;
   /** Misses a payment that somebody was told of: dog-ear. */
   readonly stale: boolean;
   /** One full sentence for assistive technology. */

@@ -1,6 +1,6 @@
 /** The size of a sign, and its place beside a node. */
 import type { SignSpot } from '../atlas/mumbai.ts';
-import { ageLine } from './age-line.ts';
+import { ageLine, letterIn } from './age-line.ts';
 import { cellsOf } from './flap.ts';
 import type { Point, Rect } from './geometry.ts';
 import type { LayoutKind, Room, SignBox, SignText, StageSize } from './layout.ts';
@@ -45,12 +45,13 @@ export const signSize = (text: SignText, kind: LayoutKind, unit: number, room: R
   const cell = Math.max(0.6 * m.value * unit, 1.03 * digit);
   const cells = Math.max(4, cellsOf(text.value));
   const lamps = ((text.lamps ?? 1) - 1) * LAMP_STEP;
+  const line = text.aged ? ageLine(unit, room !== false) : 0;
   const width = Math.max(
+    textWidth(text.note ?? '', letterIn(line)) + 0.6 * unit,
     textWidth(name, m.name * unit) + m.nameAir * unit,
     cells * cell + ((kind === 'phone' ? 2.5 : 2.7) + lamps) * unit,
     m.least * unit,
   );
-  const line = text.aged ? ageLine(unit, room !== false) : 0;
   return { text, name, width: Math.ceil(width), height: (m.band + m.flap) * unit + line, cell };
 };
 

@@ -5,13 +5,15 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { Observer } from '../kernel/ports.ts';
 import { Ways } from '../measure/ways.ts';
 import type { Hop } from '../measure/ways.ts';
-import type { OperationId } from '../model.ts';
+import type { ClientId, OperationId } from '../model.ts';
 import { PROTOCOLS } from '../protocol/index.ts';
 import type { Awaited, RunningRecord } from '../protocol/record.ts';
 import { CheckingClients } from '../workload/checks.ts';
 import type { Conduct, Inquiry } from '../workload/checks.ts';
 import type { ClientConfig, Clients } from '../workload/clients.ts';
 import { payeesOf } from './acts.ts';
+import { flowsSeen } from './flows-seen.ts';
+import type { FlowsSeen } from './flows-seen.ts';
 import { kindsAmong } from './kinds.ts';
 import { paymentsSeen } from './payments-seen.ts';
 import type { PaymentsSeen } from './payments-seen.ts';
@@ -25,6 +27,10 @@ export interface Flows {
   readonly inquiry: (wish: OperationId) => Inquiry | undefined;
   /** What the newest leader of the service `caller` waits for from `callee`; null: it has no leader. */
   readonly awaited: (caller: string, callee: string) => Awaited | null;
+  /** A client for each status check of the last second. */
+  readonly checking: () => readonly ClientId[];
+  /** What the page shows of the flows at a service, and of those that call it. */
+  readonly seen: (service: string) => FlowsSeen;
   /** Payments between banks, as the page shows them; null: there is no switch. */
   readonly payments: () => PaymentsSeen | null;
 }
@@ -73,6 +79,8 @@ export function flowsOf(simulation: Simulation, kernel: Kernel): Flows | null {
         );
       return newest ?? null;
     },
+    checking: () => clients.checking(simulation.now),
+    seen: (service) => flowsSeen(simulation, flows, service),
     payments: () => paymentsSeen(simulation, flows),
   };
   return flows;

@@ -62,6 +62,9 @@ const AT_ONCE = 4;
 const idOf = (wish: OperationId, step: number): OperationId =>
   operationId(CHECKERS + clientOf(wish), STEPS * ordinalOf(wish) + step);
 
+const recent = (times: readonly Micros[], now: Micros): Micros[] =>
+  times.filter((at) => now - at < 1_000_000);
+
 function contentIn({ outcome, seen, data, is }: Reply): Content | null {
   if (outcome !== 'ok' && outcome !== 'declined') return null;
   return is === undefined ? (seen ?? null) : { data: data ?? null, is };
@@ -73,6 +76,9 @@ export class CheckingClients extends Clients {
   /** By client, oldest first; lists are replaced, never changed. */
   private readonly inquiries: (readonly Inquiry[])[];
 
+  /** By client, when its latest status checks were sent. */
+  private readonly checkedAt: (readonly Micros[])[];
+
   /** `original` is for `clone`. */
   constructor(
     configs: readonly ClientConfig[],
@@ -83,6 +89,7 @@ export class CheckingClients extends Clients {
     super(configs, history, original);
     this.conducts = conducts;
     this.inquiries = original?.inquiries.slice() ?? configs.map(() => []);
+    this.checkedAt = original?.checkedAt.slice() ?? configs.map(() => []);
   }
 
   override clone(): CheckingClients {
@@ -92,6 +99,11 @@ export class CheckingClients extends Clients {
   /** Undefined: it was never Pending. */
   inquiry(id: OperationId): Inquiry | undefined {
     return this.inquiries[clientOf(id)]?.findLast((one) => one.id === id);
+  }
+
+  /** A client for each status check of the last second. */
+  checking(now: Micros): ClientId[] {
+    return this.checkedAt.flatMap((times, client) => recent(times, now).map(() => client));
   }
 
   /** Tokens below 0 are those of checks. */
@@ -140,6 +152,7 @@ export class CheckingClients extends Clients {
     const { client, op } = this.history.operation(id)!;
     const { pause, growth, most } = this.conducts[client]!.checks!;
     this.ask(idOf(id, inquiry.checks % CALL_OFF), { f: 'read', key: op.key }, inquiry, out);
+    this.checkedAt[client] = [...recent(this.checkedAt[client]!, now), now];
     const checks = inquiry.checks + 1;
     const wait = checks === 1 ? pause : inquiry.pause * growth;
     const nextAt = checks < most ? now + wait : null;

@@ -21,11 +21,15 @@ export interface Aim {
 export interface Screen {
   /** Client id -> what its button pays, or announces; absent = the first that are offered. */
   readonly amounts: Readonly<Record<string, number>>;
+  /** By client id, which of its transfers a phone's button makes. */
+  readonly transfers?: Readonly<Record<string, number>>;
   /** The part of the numbers that is asked for. */
   readonly section: 'none' | 'promises';
   readonly view: View;
   /** Whose phones the two cards show, where there are more; '' = nobody chose. */
   readonly cards: readonly [first: string, second: string];
+  /** The phone that was chosen last, and the latest operation at that time: a newer one takes the trail over. */
+  readonly followed?: { readonly client: string; readonly since: number | undefined };
   /** Shown to a room: all of it larger. */
   readonly room: boolean;
   /** What a clicker's last step led to, said in the caption's place. */

@@ -48,11 +48,15 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
   const lamps = new Set(copies.map(({ lamp }) => lamp));
   const leads = copies.find((copy) => copy.leads !== undefined)?.leads;
   const [lamp = 'running'] = lamps;
+  // Replicas of a service that is not looked at stand in one room: one that lags by a millisecond is no news.
+  const { value, note, isNegative } = copies.find((copy) => copy.lamp !== 'crashed') ?? copies[0]!;
   return {
     host: place,
     name,
     shortName: shortPlaceName(words, place),
-    ...valueOf(words, copies),
+    ...(copies[0]?.isOtherService ? { value } : valueOf(words, copies)),
+    ...(note !== undefined && { note }),
+    ...(isNegative && { isNegative }),
     lamp: lamps.size === 1 ? lamp : 'running',
     leader: copies.some(({ leader }) => leader),
     ...(leads !== undefined && { leads }),

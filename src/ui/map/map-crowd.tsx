@@ -9,7 +9,13 @@ import { textWidth } from '../../view/text-width.ts';
 import { AS_IMAGE } from './roles.ts';
 import './map-crowd.css';
 
-export const OUTCOMES: readonly ClientOutcome[] = ['answered', 'refused', 'unknown', 'none'];
+export const OUTCOMES: readonly ClientOutcome[] = [
+  'answered',
+  'refused',
+  'unknown',
+  'overdrawn',
+  'none',
+];
 
 /** One path for each outcome, however many clients there are. */
 export function ClientMarks(props: {
@@ -35,6 +41,8 @@ type Scale = Pick<MapLayout, 'room' | 'unit'>;
 
 /** The boxes that a queue has room for; its count says the rest. */
 const BOXES = 8;
+/** Far more than a burst of messages. */
+const LONG = 24;
 /** From one box to the next, as a share of the tag's height. */
 const STEP = 0.3;
 
@@ -54,7 +62,12 @@ export const QueueTag = memo(function QueueTag(props: {
   const { layout, rect, length } = props;
   const { x, y, height: h } = rect;
   return (
-    <g className="map-queue" {...AS_IMAGE} aria-label={props.label}>
+    <g
+      className="map-queue"
+      data-long={length >= LONG ? '' : undefined}
+      {...AS_IMAGE}
+      aria-label={props.label}
+    >
       <rect className="map-plate" {...rect} rx={3} />
       {Array.from({ length: BOXES }, (_, i) => (
         <rect
@@ -77,3 +90,29 @@ export const QueueTag = memo(function QueueTag(props: {
     </g>
   );
 });
+
+export type Tone = 'plain' | 'wait' | 'bad';
+
+export const tagSize = (layout: Scale, text: string): StageSize => ({
+  width: textWidth(text, tagType(layout)) + 0.5 * tagHeight(layout),
+  height: tagHeight(layout),
+});
+
+export function TextTag(props: {
+  readonly layout: Scale;
+  readonly rect: Rect;
+  readonly text: string;
+  readonly tone: Tone;
+  readonly label?: string;
+}) {
+  const { layout, rect } = props;
+  const size = tagType(layout);
+  return (
+    <g className="map-tag" data-tone={props.tone} {...AS_IMAGE} aria-label={props.label}>
+      <rect {...rect} rx={3} />
+      <text x={rect.x + rect.width / 2} y={rect.y + rect.height / 2 + 0.35 * size} fontSize={size}>
+        {props.text}
+      </text>
+    </g>
+  );
+}

@@ -162,7 +162,7 @@ export function Board({ box, sign, layout }: { box: SignBox; sign: SignModel; la
   const corner = sign.stale
     ? `V${bottom - fold}L${right - fold} ${bottom}`
     : `V${bottom - r}a${r} ${r} 0 0 1 ${-r} ${r}`;
-  const line = sign.age === undefined ? 0 : ageLine(unit, layout.room);
+  const line = (sign.age ?? sign.note) === undefined ? 0 : ageLine(unit, layout.room);
   const middle = (band + bottom - line) / 2;
   const lampY = sign.stale && line === 0 ? band + (bottom - band) * 0.4 : middle;
   return (
@@ -212,7 +212,11 @@ export function Board({ box, sign, layout }: { box: SignBox; sign: SignModel; la
       {sign.stale && (
         <path className="map-dog-ear" d={`M${right - fold} ${bottom}V${bottom - fold}H${right}Z`} />
       )}
-      <g fontSize={box.valueSize} className="map-flap-value">
+      <g
+        fontSize={box.valueSize}
+        className="map-flap-value"
+        data-negative={sign.isNegative ? '' : undefined}
+      >
         {sign.room !== undefined ? (
           <Word box={box} text={sign.value} unit={unit} middle={middle} />
         ) : (
@@ -226,7 +230,7 @@ export function Board({ box, sign, layout }: { box: SignBox; sign: SignModel; la
           y={bottom - 0.45 * line}
           fontSize={letterIn(line)}
         >
-          {sign.age}
+          {sign.age ?? sign.note}
         </text>
       )}
       {lampsOf(sign).map((lamp, i, all) => (

@@ -22,14 +22,14 @@ export const useLayout = (
   overlays: readonly Rect[] = [],
 ): MapLayout => {
   const key = JSON.stringify(
-    signs.map(({ host, name, shortName, value, room, copies, age, tagRoom }) => ({
+    signs.map(({ host, name, shortName, value, room, copies, age, note, tagRoom }) => ({
       host,
       name,
       shortName,
       value: (room ?? value).replace(/\d/g, '0'),
       tag: tagRoom,
       lamps: copies?.length ?? 1,
-      ...(age !== undefined && { aged: true }),
+      ...((age ?? note) !== undefined && { aged: true, note }),
     })),
   );
   const { width, height, letter = 1 } = size;

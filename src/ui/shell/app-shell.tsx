@@ -22,6 +22,8 @@ import { Shell, useActions, useApp, useScreen, useShell, useWords } from '../bas
 import type { ShellContext } from '../base/context.ts';
 import { useWithSystem } from '../base/with-system.ts';
 import { useLate } from '../base/late.ts';
+import { useNames } from '../base/names.ts';
+import { TrailPlace } from '../page/trail/trail-place.tsx';
 import type { Load } from '../base/late.ts';
 import { mistakesIn } from '../../store/run/broken.ts';
 import { OPENING_SCENARIO } from '../../store/run/first-run.ts';
@@ -37,7 +39,7 @@ const loadOwn: LoadOwn = async (...what) => (await import('../page/own.ts')).loa
 /** `map` is handed in, so that the first frame can put a still one in its place. */
 export function AppShell(props: { readonly shell: ShellContext; readonly map: ReactNode }) {
   const { map } = props;
-  const shell = useAbout(useWithSystem(props.shell), loadOwn);
+  const shell = useNames(useAbout(useWithSystem(props.shell), loadOwn));
   return (
     <Shell value={shell}>
       <StripedPlace />
@@ -171,6 +173,7 @@ function Stage({ map }: { readonly map: ReactNode }) {
       {lesson ? <lesson.Corner /> : <Corner />}
       <MapSwitch />
       <SystemPlace />
+      <TrailPlace overMap />
       <Trouble />
       <EndPlace />
     </div>
@@ -198,7 +201,7 @@ function Stage({ map }: { readonly map: ReactNode }) {
               {own ? <own.Rule /> : <ModeRow />}
             </div>
             {isLive && <DashboardPlace />}
-            {own ? <own.Phones /> : <Phones />}
+            <Phones />
             {!isLive && (
               <div className={come.verdict ? 'part-verdict' : 'part-verdict later'}>
                 {own ? <own.Verdict /> : <VerdictPlace />}

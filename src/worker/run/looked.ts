@@ -26,6 +26,14 @@ export interface LookedAt {
   readonly isBoard: boolean;
   /** Versions that know nothing of each other become one: none of them has an author of its own. */
   readonly merges: boolean;
+  /** It keeps operations that call other services, and no value of its own. */
+  readonly isFlow: boolean;
+  /** A flow whose requests name a payee. */
+  readonly isTransfer: boolean;
+  /** Its clients ask flows at other services, such as card terminals, which call it. */
+  readonly isBehindFlows: boolean;
+  /** Its value is the sum of its writes, so each host's part of it can be shown. */
+  readonly addsUp: boolean;
   /** Which page of its own it has, in place of rule, phones and verdict. */
   readonly own: OwnName | undefined;
 }
@@ -83,13 +91,18 @@ export function keptBy(settings: Pick<ServiceSettings, 'keys'>, key: Key): KeptN
   return group ? (group.unit ?? BARE[group.kind]) : 'rupees';
 }
 
-/** Whether terminals stand for the account with this key: they are other services, with the same key. */
-const hasTerminal = (services: Scenario['services'], key: Key): boolean =>
-  Object.values(services).some((one) => groupOf(one, key)?.kind === 'terminal');
+const FLOWS = /^(?:payments|saga|two-phase|terminal|orders|flow)$/;
+const TRANSFERS = /^(?:payments|saga|two-phase)$/;
+const SUMS = /^(?:counter|shares|ledger|account|clearing)$/;
+
+export const isFlow = (settings: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
+  FLOWS.test(groupOf(settings, key)?.kind ?? '');
 
 function sightOf(services: Scenario['services'], service: string, key: Key): LookedAt {
   const settings = services[service]!;
-  const { kind, join = 'last-writer' } = groupOf(settings, key) ?? {};
+  const { kind, flow, join = 'last-writer' } = groupOf(settings, key) ?? {};
+  const isBehindFlows =
+    !isFlow(settings, key) && Object.values(services).some((one) => isFlow(one, key));
   return {
     service,
     key,
@@ -97,7 +110,11 @@ function sightOf(services: Scenario['services'], service: string, key: Key): Loo
     kept: keptBy(settings, key),
     isBoard: kind === 'board',
     merges: join !== 'last-writer',
-    own: hasTerminal(services, key) ? 'bill' : kind && OWN[kind],
+    isFlow: isFlow(settings, key),
+    isTransfer: flow?.request === 'pay-to' || TRANSFERS.test(kind ?? ''),
+    isBehindFlows,
+    addsUp: SUMS.test(kind ?? ''),
+    own: isBehindFlows ? 'bill' : kind && OWN[kind],
   };
 }
 

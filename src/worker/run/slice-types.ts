@@ -20,6 +20,8 @@ import type {
   SessionStatus,
   Verdict,
 } from '../../engine/index.ts';
+import type { FlowsSeen } from '../../engine/internal.ts';
+import type { Holdings } from './holdings.ts';
 import type { ShownPeriod } from './metrics.ts';
 import type { Sold } from './sold.ts';
 
@@ -97,7 +99,7 @@ export type Meters = Omit<
 };
 
 /** The slow slice: at most five times a second, only when something changed. */
-export interface Slice {
+export interface Slice extends Holdings {
   readonly time: Micros;
   readonly prefixHash: number;
   readonly traceHash: string;
@@ -143,6 +145,8 @@ export interface Slice {
   readonly faults: Faults;
   /** Where a switch between banks is looked at. */
   readonly payments?: PaymentsSeen | null | undefined;
+  /** Where a flow is looked at, or a service that flows call. */
+  readonly flows?: FlowsSeen;
   readonly leader: string | null;
   readonly meters: Meters;
   /** "2 of 5" while a replica asks round in vain (from a protocol note), else null. */

@@ -11,6 +11,7 @@ import type {
 } from '../../engine/index.ts';
 import { asOf, skippedIn } from '../../engine/index.ts';
 import { groupsIn, mainService } from './groups.ts';
+import { holdingsOf } from './holdings.ts';
 import { isAbout, keyOf, lookedAt, measuredPart } from './looked.ts';
 import type { LookedAt } from './looked.ts';
 import { shownPeriods } from './metrics.ts';
@@ -199,11 +200,13 @@ export function takeSlice(
     if (fibre && where >= 0) cuts[fibre.id] = where;
   }
   const groups = groupsIn(simulation, Object.keys(cuts), scenario);
+  const operations = part ? simulation.history.filter(isAbout(looked)) : simulation.history;
+  const flows = looked.isFlow || looked.isBehindFlows ? simulation.flows?.seen(service) : undefined;
   return {
     time: simulation.now,
     prefixHash: simulation.prefixHash(),
     traceHash: simulation.traceHash(),
-    operations: part ? simulation.history.filter(isAbout(looked)) : simulation.history,
+    operations,
     verdict,
     violations,
     lostWrites,
@@ -230,6 +233,8 @@ export function takeSlice(
       return key === null ? [] : [phoneOf(simulation, client, index, { ...looked, key })];
     }),
     ...(looked.own === 'payments' && { payments: simulation.flows?.payments() }),
+    ...(flows && { flows }),
+    ...holdingsOf(simulation, looked, operations, flows),
     leader: leaderOf(simulation, looked),
     meters: { ...measures, queues: simulation.queues },
     gathering: gatheringOf(simulation),

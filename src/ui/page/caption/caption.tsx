@@ -3,6 +3,7 @@ import { useShallow } from 'zustand/shallow';
 import { useApp, useScreen, useShell } from '../../base/context.ts';
 import { linkTerms } from '../../base/terms.tsx';
 import { captionText, plain } from '../../told/caption-text.ts';
+import { useFlowCaption } from './use-flow-caption.ts';
 import './caption.css';
 
 /** Letters that fit on two lines of a wide screen's caption. */
@@ -12,14 +13,13 @@ const LONG = 85;
 const unbroken = (sentence: string): string => sentence.replaceAll(' ₹', '\u00a0₹');
 
 export function Caption() {
-  const { words, own } = useShell();
-  const cards = useScreen((state) => state.cards);
+  const { words } = useShell();
+  const ofFlow = useFlowCaption();
   const told = useScreen((state) => state.told);
   const button = useScreen((state) => state.captionButton);
   const text = useApp(
     useShallow((state) => {
-      const isShown = state.replaying === null && !state.rewinding;
-      const said = told ?? (isShown ? own?.caption(state, cards) : null);
+      const said = told ?? ofFlow;
       return said ? plain(said) : captionText(words, state);
     }),
   );

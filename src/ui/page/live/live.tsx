@@ -1,16 +1,15 @@
 /** What a screen reader hears beside the caption: who was cut off, and that it was repaired. */
-import { useShallow } from 'zustand/shallow';
 import type { State } from '../../../store/state/state.ts';
 import type { Messages } from '../../../words/en.ts';
 import { placeName } from '../../../words/names.ts';
 import { cutOffName, strandedText } from '../../told/caption-text.ts';
 import { useApp, useShell } from '../../base/context.ts';
+import { useFlowCaption } from '../caption/use-flow-caption.ts';
 
 export function Live() {
-  const { words, own } = useShell();
-  const text = useApp(
-    useShallow((state) => (own?.caption(state, []) ? '' : liveText(words, state))),
-  );
+  const { words } = useShell();
+  const isSaid = useFlowCaption() !== null;
+  const text = useApp((state) => (isSaid ? '' : liveText(words, state)));
   return <output className="sr-only">{text}</output>;
 }
 

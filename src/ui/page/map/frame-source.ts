@@ -4,14 +4,18 @@ import { madeByHand } from '../../../store/run/recounts.ts';
 import type { App, FlightFrame } from '../../../store/state/app.ts';
 import type { Messages } from '../../../words/en.ts';
 import type { FrameSource } from '../../map/use-painter.ts';
-import type { OwnPage } from '../../base/own-page.ts';
+import type { useFlowWords } from '../../told/use-flows.ts';
 import { dotsOf } from './dots.ts';
 
 /** Only what hands did is labelled; a crowd's thousands are not looked up. */
 const byHand = (operations: readonly OperationRecord[]): ReadonlyMap<number, OperationRecord> =>
   new Map(madeByHand(operations).map((one) => [one.id, one]));
 
-export function createFrameSource(app: App, words: Messages, own?: OwnPage): FrameSource {
+export function createFrameSource(
+  app: App,
+  words: Messages,
+  flows?: ReturnType<typeof useFlowWords>,
+): FrameSource {
   let epoch = 0;
   let last = 0;
   let known = app.store.getState().slice.operations;
@@ -27,7 +31,7 @@ export function createFrameSource(app: App, words: Messages, own?: OwnPage): Fra
       known = slice.operations;
       operations = byHand(known);
     }
-    const said = (flight: FlightFrame) => own?.label(flight, { scenario, slice });
+    const said = (flight: FlightFrame) => flows?.format.flightLabel(flows, flight, slice);
     const { factor } = speed;
     // The opening has not introduced the protocols.
     const named = beat === null && (factor < 1 || !playing);

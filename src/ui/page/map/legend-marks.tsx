@@ -15,7 +15,8 @@ import type { LegendMessages } from '../../../words/legend/en.ts';
 import { personInitial, placeName } from '../../../words/names.ts';
 import { useWords } from '../../base/context.ts';
 import { MapCables } from '../../map/map-cables.tsx';
-import { ClientMarks, QueueTag, queueSize } from '../../map/map-crowd.tsx';
+import { ClientMarks, QueueTag, TextTag, queueSize, tagSize } from '../../map/map-crowd.tsx';
+import type { Tone } from '../../map/map-crowd.tsx';
 import { MapPatterns } from '../../map/map-land.tsx';
 import { MapPeople } from '../../map/map-people.tsx';
 import { MapCounter, Swatch } from '../../map/map-plates.tsx';
@@ -47,9 +48,16 @@ export const MARK_GROUPS: readonly (readonly [keyof LegendMessages['groups'], re
         'crashed',
         'queue',
         'counter',
+        'negative',
+        'part',
+        'calls',
+        'breaker',
       ],
     ],
-    ['clients', ['person', 'answered', 'refused', 'unknown', 'none']],
+    [
+      'clients',
+      ['person', 'answered', 'refused', 'unknown', 'overdrawn', 'none', 'requests', 'checks'],
+    ],
     ['network', ['sides', ...CABLES]],
     ['messages', MESSAGES],
   ];
@@ -71,12 +79,13 @@ const STAGE: MapLayout = {
 };
 const NONE = new Set<string>();
 
-function sign(words: Messages, stale: boolean): ReactNode {
+function sign(words: Messages, stale: boolean, amount = 600): ReactNode {
   const name = placeName(words, 'worli');
-  const text = { host: 'worli', name, shortName: name, value: rupees(600) };
+  const text = { host: 'worli', name, shortName: name, value: rupees(amount) };
   const model: SignModel = {
     ...text,
     stale,
+    isNegative: amount < 0,
     lamp: 'running',
     leader: false,
     label: '',
@@ -120,12 +129,32 @@ const centred = ({ width, height }: { width: number; height: number }) => ({
   height,
 });
 
+const tag = (text: string, tone: Tone): ReactNode => (
+  <TextTag layout={STAGE} rect={centred(tagSize(STAGE, text))} text={text} tone={tone} />
+);
+
 function sample(mark: Mark, words: Messages, ids: string): ReactNode {
   if (isOnCable(mark)) return onCable(mark);
   switch (mark) {
     case 'sign':
     case 'stale':
       return sign(words, mark === 'stale');
+    case 'negative':
+      return sign(words, false, -100);
+    case 'part':
+      return tag('+120', 'plain');
+    case 'breaker':
+      return tag('open', 'bad');
+    case 'calls':
+    case 'requests':
+    case 'checks':
+      return (
+        <path
+          className={`map-lines-${mark}`}
+          d={pathOf(WAY.points)}
+          strokeWidth={mark === 'calls' ? 5 : 1.5}
+        />
+      );
     case 'running':
     case 'refusing':
     case 'read-only':
@@ -159,6 +188,7 @@ function sample(mark: Mark, words: Messages, ids: string): ReactNode {
     case 'answered':
     case 'refused':
     case 'unknown':
+    case 'overdrawn':
     case 'none':
       return <ClientMarks spots={[MIDDLE]} outcomes={[mark]} radius={6} />;
     case 'sides':

@@ -41,9 +41,11 @@ export function mapModel(
   replicas: readonly ReplicaFrame[],
   short: boolean,
   { gather, far }: Pick<SignedAtlas, 'gather' | 'far'> = {},
+  byKind = (sign: SignModel): SignModel => sign,
 ): MapModel {
   // A sign that would have to guess its number is not hung yet; once it is, it does not flip.
-  const hung = state.replaying === 'blank' ? [] : signs(words, state, replicas, short, far);
+  const hung =
+    state.replaying === 'blank' ? [] : signs(words, state, replicas, short, far).map(byKind);
   return {
     signs: gather?.(words, hung) ?? hung,
     cables: state.scenario.fibres.map((fibre) => cable(words, state, fibre)),
@@ -109,7 +111,8 @@ function signs(
     const called = isAlone ? host.site : host.id;
     const name = placeName(words, called) + away;
     const shortName = shortPlaceName(words, called) + away;
-    const lamp = lampOf(replica, refusing?.[host.id]);
+    const isOtherDown = slot < 0 && slice.serviceSigns?.[host.id]?.value === null;
+    const lamp = isOtherDown ? 'crashed' : lampOf(replica, refusing?.[host.id]);
     const leader = replica
       ? replica.up && replica.role === 'leader'
       : beat === 'hello' && host.id === OPENING_LEADER;
@@ -127,6 +130,7 @@ function signs(
       name,
       shortName,
       ...flap,
+      ...(money !== null && money < 0 && { isNegative: true }),
       lamp,
       leader,
       ...(leads !== undefined && { leads }),

@@ -44,7 +44,7 @@ export function LegendButton() {
 /** How many keys the checker judges along with the one on the signs; banks' signs name their accounts. */
 function keysJudged(scenario: Scenario): number {
   const looked = lookedAt(scenario);
-  if (looked.own !== undefined) return 1;
+  if (looked.isFlow || looked.addsUp) return 1;
   const services =
     sights(scenario).length > 1 ? [looked.settings] : Object.values(scenario.services);
   return services.flatMap((one) =>
@@ -52,11 +52,15 @@ function keysJudged(scenario: Scenario): number {
   ).length;
 }
 
+const loadSum = () => import('./traffic.tsx');
+
 /** Signs have room for one key: where more are judged, the map says so. */
 export function SignsNote({ short }: { readonly short: boolean }) {
   const { map } = useWords();
   const scenario = useApp((state) => state.scenario);
   const of = keysJudged(scenario);
+  const sum = useLate(lookedAt(scenario).addsUp ? loadSum : null);
+  if (sum && lookedAt(scenario).addsUp) return <sum.SumNote />;
   if (of < 2) return null;
   const { kept, key } = lookedAt(scenario);
   const about = {

@@ -23,13 +23,17 @@ import { useTethers } from './use-tethers.ts';
 import { useAtlas } from '../../map/use-atlas.ts';
 import { useHandLayers } from './use-hand-layers.ts';
 import type { HandLayers } from './use-hand-layers.ts';
+import { useFlowWords } from '../../told/use-flows.ts';
 import { useReplicas } from '../../told/use-replicas.ts';
 
 const loadLook = async () => (await import('../../map/look-here.tsx')).lookAt;
 
 const loadTraffic = () => import('./traffic.tsx');
 
+const loadServiceSigns = () => import('./service-signs.ts');
+
 const hasTraffic = ({ scenario, slice }: State): boolean =>
+  (slice.flows ?? slice.contributions) !== undefined ||
   scenario.clients.some(({ workload }) => workload) ||
   slice.meters.queues.some((length) => length > 1);
 
@@ -60,7 +64,7 @@ function useMapState() {
 
 /** `of`: whose map it is, where there are several. */
 export function LiveMap({ of }: { readonly of?: string }) {
-  const { app, words, screen, own } = useShell();
+  const { app, words, screen } = useShell();
   const { actions } = app;
   const place = useRef<HTMLDivElement>(null);
   const state = useMapState();
@@ -81,11 +85,17 @@ export function LiveMap({ of }: { readonly of?: string }) {
   const differing = useDiffering();
   const look = useScreen((all) => all.look);
   const lookAt = useLate(look === null ? null : loadLook);
+  const speech = useFlowWords();
+  const byKind = useLate(speech ? loadServiceSigns : null);
   const model = useMemo(() => {
-    const usual = mapModel(words, state, replicas, phone || room, atlas);
-    return own?.map(usual, state, phone) ?? usual;
-  }, [words, state, replicas, phone, room, atlas, own]);
-  const frameSource = useMemo(() => createFrameSource(app, words, own), [app, words, own]);
+    const short = phone || room;
+    if (!speech || !byKind) return mapModel(words, state, replicas, short, atlas);
+    const usual = mapModel(words, state, replicas, short, atlas, (sign) =>
+      byKind.serviceSign(speech, state.slice, sign, short),
+    );
+    return { ...usual, chips: byKind.serviceChips(speech, usual.chips) };
+  }, [words, state, replicas, phone, room, atlas, speech, byKind]);
+  const frameSource = useMemo(() => createFrameSource(app, words, speech), [app, words, speech]);
   const groupsOf = useCallback(
     (cut: readonly string[]) => previewGroups(state.scenario, cut),
     [state.scenario],

@@ -10,7 +10,7 @@ const onMap = ({
   gathering,
   signs,
   looks,
-  payments,
+  serviceSigns,
 }: Slice): string =>
   JSON.stringify([
     cuts,
@@ -21,8 +21,7 @@ const onMap = ({
     gathering,
     signs,
     looks,
-    payments?.signs,
-    payments?.banks,
+    serviceSigns,
   ]);
 
 /** Returns what gives for each slice the first of those that look the same. */

@@ -1,7 +1,8 @@
 /** A phone's buttons. */
 import { createElement } from 'react';
 import type { ComponentType } from 'react';
-import { CHANGES } from '../../../store/run/looked.ts';
+import { useShallow } from 'zustand/shallow';
+import { CHANGES, lookedAt } from '../../../store/run/looked.ts';
 import { useActions, useApp, useScreen, useShell, useWords } from '../../base/context.ts';
 import { useLate } from '../../base/late.ts';
 import type { Load } from '../../base/late.ts';
@@ -15,6 +16,8 @@ interface Owned {
 const loadOwnActs: Load<ComponentType<Owned>> = async () =>
   (await import('./own-acts.tsx')).OwnActs;
 
+export const loadFlowPhone = () => import('./flow-phone.tsx');
+
 export function PhoneActs(props: Owned & { readonly index: number }) {
   const words = useWords();
   const actions = useActions();
@@ -22,6 +25,13 @@ export function PhoneActs(props: Owned & { readonly index: number }) {
   const own = CHANGES[kept] === null;
   const OwnActs = useLate(own ? loadOwnActs : null);
   const looks = useApp(() => onlyLooks(app, props.client));
+  const looked = useApp(useShallow(({ scenario }) => lookedAt(scenario)));
+  const flow = useLate(looked.isTransfer ? loadFlowPhone : null);
+  if (looked.isTransfer)
+    return <div className="phone-acts">{flow && <flow.TransferActs {...props} />}</div>;
+  // A terminal tells no balance.
+  if (looked.isFlow || looked.isBehindFlows)
+    return <div className="phone-acts">{!looks && <Pay {...props} />}</div>;
   return (
     <div className="phone-acts">
       <button

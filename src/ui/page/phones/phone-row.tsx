@@ -3,14 +3,40 @@ import type { Phone } from '../../../store/state/state.ts';
 import { personName } from '../../../words/names.ts';
 import { useActions, useApp, useScreen, useShell, useWords } from '../../base/context.ts';
 import { Mark } from '../../base/icons/icons.tsx';
+import { useLate } from '../../base/late.ts';
 import { shownPhones } from '../../base/screen.ts';
+import { latestOf } from '../../told/use-flows.ts';
 import { GradeMark } from '../dashboard/grade-mark.tsx';
-import { PhoneActs } from './phone-acts.tsx';
+import { PhoneActs, loadFlowPhone } from './phone-acts.tsx';
 import { Age, Badge, Balance, usePhone } from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
 
 /** Every answer is late by a hop or two: a note that flashes by would be read as a fault. */
 const WORTH_A_NOTE = 1_000_000;
+
+/** A phone that asks a flow. `followed`: a narrow screen shows this one, beside the trail. */
+export function FlowRow({ phone, index, followed }: PhoneProps & { readonly followed: boolean }) {
+  const { name, place, label } = usePhone(phone);
+  const { client } = phone;
+  const flow = useLate(loadFlowPhone);
+  return (
+    <section
+      className="phone-row"
+      data-flow=""
+      data-followed={followed ? '' : undefined}
+      data-client={client}
+      aria-label={label}
+    >
+      <Badge client={client} />
+      <div className="row-who">
+        <Owner client={client} name={name} index={index} follows />
+        <small>{place}</small>
+      </div>
+      <div className="row-result">{flow && <flow.FlowResult client={client} />}</div>
+      <PhoneActs client={client} index={index} name={name} />
+    </section>
+  );
+}
 
 export function PhoneRow({ phone, index }: PhoneProps) {
   const words = useWords();
@@ -81,17 +107,25 @@ function BrokenGuarantee({ phone }: { readonly phone: Phone }) {
   );
 }
 
-/** Whose phone it is; where there are more phones than rows, a choice. */
-function Owner(props: { readonly client: string; readonly name: string; readonly index: number }) {
+/** Whose phone it is; where there are more phones than rows, a choice. `follows`: the trail follows the choice. */
+function Owner(props: {
+  readonly client: string;
+  readonly name: string;
+  readonly index: number;
+  readonly follows?: boolean;
+}) {
   const words = useWords();
-  const { screen } = useShell();
+  const { screen, app } = useShell();
   const phones = useApp((state) => state.slice.phones);
   const shown = useScreen((state) => state);
-  if (phones.length <= 2) return <b>{props.name}</b>;
+  if (phones.length <= (props.follows ? 1 : 2)) return <b>{props.name}</b>;
   const others = shownPhones(shown, phones).map(({ client }) => client);
   const choose = (client: string) => {
     const [first = '', second = ''] = others;
-    screen.setState({ cards: props.index === 0 ? [client, second] : [first, client] });
+    if (props.follows)
+      screen.setState({ followed: { client, since: latestOf(app.store.getState().slice)?.id } });
+    if (!others.includes(client))
+      screen.setState({ cards: props.index === 0 ? [client, second] : [first, client] });
   };
   return (
     <span className="row-owner">
@@ -102,7 +136,10 @@ function Owner(props: { readonly client: string; readonly name: string; readonly
         onChange={(event) => choose(event.target.value)}
       >
         {phones
-          .filter(({ client }) => client === props.client || !others.includes(client))
+          .filter(
+            ({ client }) =>
+              props.follows === true || client === props.client || !others.includes(client),
+          )
           .map(({ client }) => (
             <option key={client} value={client}>
               {personName(words, client)}

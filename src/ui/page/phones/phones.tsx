@@ -1,11 +1,14 @@
 /** The two phones: large cards that the opening leads through, and afterwards a row each. */
+import { useEffect } from 'react';
 import { ASHA_AMOUNT } from '../../../store/opening/opening.ts';
-import { useActions, useApp, useScreen, useWords } from '../../base/context.ts';
+import { useActions, useApp, useScreen, useShell, useWords } from '../../base/context.ts';
 import { Mark } from '../../base/icons/icons.tsx';
 import { shownPhones } from '../../base/screen.ts';
+import { followedIn } from '../../told/use-flows.ts';
+import { TrailPlace, hasFlows } from '../trail/trail-place.tsx';
 import { Age, Badge, Balance, usePhone } from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
-import { PhoneRow } from './phone-row.tsx';
+import { FlowRow, PhoneRow } from './phone-row.tsx';
 import './phones.css';
 import './phones-narrow.css';
 import './phone-row.css';
@@ -14,12 +17,38 @@ export function Phones() {
   const phones = useApp((state) => state.slice.phones);
   const opening = useApp((state) => state.beat !== null);
   const screen = useScreen((state) => state);
+  const isFlow = useApp(hasFlows);
+  if (isFlow) return <FlowPhones />;
   const Phone = opening ? PhoneCard : PhoneRow;
   return (
     <div className={opening ? 'phones' : 'phone-rows'}>
       {shownPhones(screen, phones).map((phone, index) => (
         <Phone key={index} phone={phone} index={index} />
       ))}
+    </div>
+  );
+}
+
+function FlowPhones() {
+  const { screen } = useShell();
+  const state = useScreen((all) => all);
+  const shown = shownPhones(
+    state,
+    useApp(({ slice }) => slice.phones),
+  );
+  const followed = useApp(({ slice }) => followedIn(slice, state.followed)) ?? shown[0]?.client;
+  const first = shown[0]?.client ?? '';
+  const isShown = shown.some(({ client }) => client === followed);
+  // Whoever pays comes into sight, also in a try.
+  useEffect(() => {
+    if (!isShown && followed !== undefined) screen.setState({ cards: [first, followed] });
+  }, [screen, isShown, first, followed]);
+  return (
+    <div className="phone-rows">
+      {shown.map((phone, index) => (
+        <FlowRow key={index} phone={phone} index={index} followed={phone.client === followed} />
+      ))}
+      <TrailPlace />
     </div>
   );
 }

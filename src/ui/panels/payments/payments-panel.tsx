@@ -1,93 +1,104 @@
-/** Where the money is: what Pending means, one payment step by step, all of them counted, and what can be set. */
-import type { Followed, PaymentsSeen } from '../../../engine/index.ts';
-import { setupOf } from '../../../store/run/payment-settings.ts';
+/** Where the money is: what Pending means, every call of the followed payment, and all payments counted. */
+import type { Scenario } from '../../../engine/index.ts';
+import type { FlowsSeen, Trail } from '../../../engine/internal.ts';
+import { mistakesIn } from '../../../store/run/broken.ts';
+import { isAnswered } from '../../../store/run/recounts.ts';
 import { count, moment } from '../../../words/format.ts';
-import { loadPayments } from '../../../words/load-payments.ts';
 import { placeName } from '../../../words/names.ts';
+import { useApp } from '../../base/context.ts';
 import { FactTable, RowTable } from '../../base/facts.tsx';
 import { usePanelPart } from '../../base/late.ts';
 import { Panel } from '../../base/panel/panel.tsx';
-import { useFollowed, usePayments, useSpeech } from '../../base/payments.ts';
-import { askText, payingOf } from '../../told/payment-text.ts';
-import type { Speech } from '../../told/payment-text.ts';
-import { Settings } from './settings.tsx';
-import './payments-panel.css';
+import { callName, checksText, effectOf, ticketOf, trailName } from '../../told/flow-text.ts';
+import type { FlowWords } from '../../told/flow-text.ts';
+import { loadFlows, useCoarseTime, useFlowWords, useTrail } from '../../told/use-flows.ts';
+
+/** How a flow deals with a timeout, by the calls in its table. */
+function approachOf({ table: { calls } }: Trail, scenario: Scenario) {
+  const all = Object.values(calls);
+  if (JSON.stringify(mistakesIn(scenario)).includes('gives-back-on-silence')) return 'hasty';
+  if (all.some(({ act }) => act === 'settle')) return 'twoPhase';
+  return all.some(({ act, of = '' }) => act === 'undo' && calls[of]?.act === 'give')
+    ? 'saga'
+    : 'retry';
+}
 
 export function PaymentsPanel() {
-  usePanelPart(loadPayments);
-  const speech = useSpeech();
-  const seen = usePayments();
-  const payment = useFollowed();
-  if (!speech) return null;
-  const { panel: says, board } = speech.says;
-  const { flow, hasty } = setupOf(speech.scenario);
+  const says = usePanelPart(loadFlows)?.says;
+  const speech = useFlowWords();
+  const flows = useApp(({ slice }) => slice.flows);
+  const trail = useTrail();
+  if (!says) return null;
   return (
-    <Panel title={says.title}>
+    <Panel title={says.panel.title}>
       <p>
-        {says.pending} {says.so[hasty ? 'hasty' : flow]}
+        {says.panel.pending} {speech && trail && says.panel[approachOf(trail, speech.scenario)]}
       </p>
-      {seen && (
-        <>
-          <p className="panel-lead">{seen.money ? board.sum(seen.money) : board.unread}</p>
-          {payment && payment.way.length > 0 && <Steps speech={speech} payment={payment} />}
-          <Settings speech={speech} />
-          <Counted speech={speech} seen={seen} />
-        </>
-      )}
-      <p className="second">{says.model}</p>
+      {speech && trail ? <Calls speech={speech} trail={trail} /> : <p>{says.trail.idle}</p>}
+      {speech && flows && <Counts speech={speech} flows={flows} />}
     </Panel>
   );
 }
 
-function Steps({ speech, payment }: { readonly speech: Speech; readonly payment: Followed }) {
-  const { words, says } = speech;
-  const { panel } = says;
-  const rows = payment.way.map((hop) => {
-    const said = hop.answer ? panel.said(hop.answer) : panel.nothing;
-    const what = askText(says, hop, payment.amount);
-    const cells = [
-      panel.asked({ bank: placeName(words, hop.service), what }),
-      moment(hop.askedAt),
-      hop.attempts > 1 ? `${said} (${panel.times({ n: hop.attempts })})` : said,
-    ];
-    return { id: hop.call, cells };
-  });
-  const title = panel.way(payingOf(speech, payment));
-  const heads = [panel.heads.asked, panel.heads.when, panel.heads.said];
+function Calls({ speech, trail }: { readonly speech: FlowWords; readonly trail: Trail }) {
+  const now = useCoarseTime();
+  const { panel, trail: says } = speech.says;
+  const rows = trail.calls.map((call) => ({
+    id: call.call,
+    cells: [
+      `${placeName(speech.words, call.service)}: ${callName(speech, call)}`,
+      moment(call.askedAt),
+      count(call.attempts),
+      call.answer
+        ? `${call.answer.yes ? panel.yes : panel.no}, ${moment(call.answer.at)}`
+        : panel.noReply,
+      says.effects[effectOf(call)],
+    ],
+  }));
+  const { head, tail } = ticketOf(speech, trail);
   return (
     <>
-      <h3>{title}</h3>
-      <RowTable caption={title} heads={heads} rows={rows} />
+      <h3>{trailName(speech, trail)}</h3>
+      <p>
+        <b>{head}</b> {tail} {checksText(speech, trail, now)}
+      </p>
+      {rows.length > 0 && <RowTable caption={says.title} heads={panel.heads} rows={rows} />}
     </>
   );
 }
 
-const COUNTED = ['turnedAway', 'werePending', 'paidLate', 'returnedLate', 'pending'] as const;
-
-function Counted({ speech, seen }: { readonly speech: Speech; readonly seen: PaymentsSeen }) {
-  const { words, says } = speech;
-  const { tally: names, banks: heads } = says.panel;
-  const { tally, banks } = seen;
+function Counts({ speech, flows }: { readonly speech: FlowWords; readonly flows: FlowsSeen }) {
+  const {
+    words,
+    says: { panel },
+  } = speech;
+  const operations = useApp(({ slice }) => slice.operations);
+  const ended = operations.filter(({ op, outcome }) => op.f === 'update' && outcome !== null);
+  const answered = ended.filter(isAnswered).length;
+  const counts = [
+    [panel.turnedAway, ended.filter(({ why }) => why === 'breaker-open').length],
+    [panel.werePending, ended.filter(({ outcome }) => outcome === 'unknown').length],
+    [panel.paidLate, flows.endedLate.ok],
+    [panel.returnedLate, flows.endedLate.other],
+    [panel.pendingNow, flows.pending.length],
+  ] as const;
+  const hasOneCaller = new Set(flows.links.map(({ caller }) => caller)).size === 1;
   return (
     <>
-      <h3>{names.title}</h3>
+      <h3>{panel.all}</h3>
       <FactTable
-        caption={names.title}
+        caption={panel.all}
         facts={[
-          [names.answered, words.meters.ratio({ answered: tally.answered, of: tally.asked })],
-          ...COUNTED.map((name) => [names[name], count(tally[name])] as const),
+          [panel.answered, words.meters.ratio({ answered, of: ended.length })],
+          ...counts.map(([label, n]) => [label, count(n)] as const),
         ]}
       />
       <RowTable
-        caption={heads.title}
-        heads={[heads.bank, heads.calls, heads.breaker]}
-        rows={banks.map(({ service, calls, breaker }) => ({
-          id: service,
-          cells: [
-            placeName(words, service),
-            count(calls),
-            breaker ? says.breaker.states[breaker] : '—',
-          ],
+        caption={panel.links.join(', ')}
+        heads={panel.links}
+        rows={flows.links.map(({ caller, callee, overdue, breaker }) => ({
+          id: `${caller} ${callee}`,
+          cells: [placeName(words, hasOneCaller ? callee : caller), count(overdue), breaker ?? '—'],
         }))}
       />
     </>

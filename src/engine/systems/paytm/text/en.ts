@@ -59,6 +59,36 @@ export const text = {
   // Controls: choices, sliders, views and readings.
 
   // Map: places, people, services, stages and calls.
+  'service.cards': 'Card issuer',
+  'service.neft': 'Clearing centre',
+  'service.cards.idle': 'A terminal asks the bank first. Cut a cable, and pay by card.',
+  'service.cards.partition': 'A terminal that can’t reach the bank approves small sales offline.',
+  'service.neft.idle': 'Here an order is debited with the next batch. Real NEFT debits at once.',
+  'service.neft.partition':
+    'Network partition: orders are accepted everywhere, and queue where cut off.',
+  'service.terminals-mumbai': 'Terminal, Mumbai',
+  'service.orders-mumbai': 'Branch, Mumbai',
+  'service.terminals-delhi': 'Terminal, Delhi',
+  'service.orders-delhi': 'Branch, Delhi',
+  'service.terminals-bengaluru': 'Terminal, Bengaluru',
+  'service.orders-bengaluru': 'Branch, Bengaluru',
+  'service.terminals-hyderabad': 'Terminal, Hyderabad',
+  'service.orders-hyderabad': 'Branch, Hyderabad',
+  'service.terminals-chennai': 'Terminal, Chennai',
+  'service.orders-chennai': 'Branch, Chennai',
+  'person.kabir-card': 'Kabir',
+  'person.kabir-neft': 'Kabir',
+  'person.divya-card': 'Divya',
+  'person.divya-neft': 'Divya',
+  'cut.mumbai-alone': 'Mumbai',
+  'cut.all-apart': 'Each city alone',
+  'stage.asking': 'The terminal asks the bank to debit $amount.',
+  'stage.offline': 'The bank timed out. The terminal approved $amount offline, at the shop’s risk.',
+  'stage.offline.phone': 'Offline: the bank timed out.',
+  'stage.reversing':
+    '$amount is above the offline limit. The terminal refuses, and reverses any debit.',
+  'stage.accepted': '$payer’s order is accepted. It is debited with a batch.',
+  'stage.accepted.phone': 'It goes with a batch.',
 
   // Claims.
   'claim.merge-answered':

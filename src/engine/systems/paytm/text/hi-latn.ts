@@ -61,6 +61,36 @@ export const text = {
   // Controls: choices, sliders, views and readings.
 
   // Map: places, people, services, stages and calls.
+  'service.cards': 'Card ka bank',
+  'service.neft': 'Clearing centre',
+  'service.cards.idle': 'Terminal pehle bank se poochta hai. Cable kaatkar card se pay kijiye.',
+  'service.cards.partition':
+    'Agar bank na mile, toh terminal chhote payments offline approve karta hai.',
+  'service.neft.idle': 'Yahan paise agle batch mein katte hain. Asli NEFT mein turant katte hain.',
+  'service.neft.partition': 'Partition: order sab lete hain, kati taraf woh queue mein rukta hai.',
+  'service.terminals-mumbai': 'Terminal, Mumbai',
+  'service.orders-mumbai': 'Branch, Mumbai',
+  'service.terminals-delhi': 'Terminal, Delhi',
+  'service.orders-delhi': 'Branch, Delhi',
+  'service.terminals-bengaluru': 'Terminal, Bengaluru',
+  'service.orders-bengaluru': 'Branch, Bengaluru',
+  'service.terminals-hyderabad': 'Terminal, Hyderabad',
+  'service.orders-hyderabad': 'Branch, Hyderabad',
+  'service.terminals-chennai': 'Terminal, Chennai',
+  'service.orders-chennai': 'Branch, Chennai',
+  'person.kabir-card': 'Kabir',
+  'person.kabir-neft': 'Kabir',
+  'person.divya-card': 'Divya',
+  'person.divya-neft': 'Divya',
+  'cut.mumbai-alone': 'Mumbai',
+  'cut.all-apart': 'Har sheher alag',
+  'stage.asking': 'Terminal bank se kehta hai: $amount debit kijiye.',
+  'stage.offline': 'Bank timeout hua. Terminal ne dukaan ke risk par $amount offline approve kiye.',
+  'stage.offline.phone': 'Offline: bank timeout hua.',
+  'stage.reversing':
+    '$amount offline limit se zyada hai. Terminal mana karta hai; paise kate hon toh lautata hai.',
+  'stage.accepted': '$payer ka order le liya gaya. Paise batch mein katenge.',
+  'stage.accepted.phone': 'Yeh batch mein jayega.',
 
   // Claims.
   'claim.merge-answered':

@@ -1,0 +1,75 @@
+/** Signs by the kind of data: a flow's unfinished operations, another service's key, whose account it is. */
+import { lookedAt } from '../../../store/run/looked.ts';
+import type { Slice } from '../../../store/state/state.ts';
+import type { ChipModel, SignModel } from '../../../view/map-model.ts';
+import { count, rupees } from '../../../words/format.ts';
+import { placeName, shortPlaceName } from '../../../words/names.ts';
+import { ownerOf } from '../../told/flow-text.ts';
+import type { FlowWords } from '../../told/flow-text.ts';
+
+/** A short sign keeps its size, whatever the count. */
+const ROOM = '0'.repeat(7);
+
+/** `short`: there is no room for a second line. */
+export function serviceSign(
+  speech: FlowWords,
+  slice: Slice,
+  sign: SignModel,
+  short: boolean,
+): SignModel {
+  const { words, says, scenario } = speech;
+  const looked = lookedAt(scenario);
+  const described = (next: SignModel, value: string): SignModel => ({
+    ...next,
+    label: words.map.sign({
+      ...next,
+      place: short ? next.shortName : next.name,
+      value,
+      leads: next.leads,
+    }),
+  });
+  const own = slice.serviceSigns?.[sign.host];
+  if (!own) {
+    if (!looked.addsUp || looked.kept !== 'rupees') return sign;
+    const note = ownerOf(speech, looked.key);
+    // An account is no register: whether a replica misses a posting is not measured.
+    const stale = sign.stale && !looked.isBehindFlows;
+    return described({ ...sign, stale, ...(!short && { note }) }, `${sign.value}, ${note}`);
+  }
+  const { room: _, age: __, ...rest } = sign;
+  const value = own.value === null ? '—' : (own.kept === 'rupees' ? rupees : count)(own.value);
+  const base = { ...rest, value, stale: false, isNegative: (own.value ?? 0) < 0 };
+  if (own.kept !== 'unfinished') {
+    const isAccount = own.key.startsWith(`${own.service}:`);
+    const note = isAccount
+      ? says.map.account(ownerOf(speech, own.key))
+      : placeName(words, own.service);
+    return described(
+      { ...base, isOtherService: true, ...(!short && { note }) },
+      `${value}, ${note}`,
+    );
+  }
+  const note = says.map.unfinished;
+  const name = placeName(words, sign.host);
+  const named = { ...base, name, shortName: short ? shortPlaceName(words, own.service) : name };
+  if (!short) return described({ ...named, note }, `${value}, ${note}`);
+  const small = described({ ...named, value: `${value} ${note}`, room: ROOM }, `${value}, ${note}`);
+  return { ...small, label: `${small.label} (${name})` };
+}
+
+export function serviceChips(
+  { says, scenario }: FlowWords,
+  chips: readonly ChipModel[],
+): readonly ChipModel[] {
+  const { settings, isFlow, isBehindFlows } = lookedAt(scenario);
+  if (isFlow) {
+    // Sides count the flow's replicas: while those are together there is nothing to say.
+    const parted = chips.filter(({ hosts }) => hosts.some((host) => settings.hosts.includes(host)));
+    return parted.length > 1 ? parted : [];
+  }
+  // A side without a quorum does not refuse: its flows go on by themselves.
+  const statement = { full: says.map.offline, brief: says.map.offline };
+  return chips.map((chip) =>
+    isBehindFlows && chip.statement ? { ...chip, statement, room: statement } : chip,
+  );
+}

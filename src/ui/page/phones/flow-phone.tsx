@@ -1,0 +1,79 @@
+/** The parts of a phone that asks a flow: it knows no balance, only what became of its payment. */
+import { transferFor, transfersOf } from '../../base/offered.ts';
+import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
+import { Mark } from '../../base/icons/icons.tsx';
+import { checksText, ownerOf, paymentText, ticketOf } from '../../told/flow-text.ts';
+import { useCoarseTime, useFlowWords } from '../../told/use-flows.ts';
+
+export function FlowResult({ client }: { readonly client: string }) {
+  const speech = useFlowWords();
+  const trail = useApp(({ slice }) => slice.flows?.trails[client]);
+  const now = useCoarseTime();
+  if (!speech) return null;
+  if (!trail) return <span className="only-wide second">{speech.says.phone.idle}</span>;
+  const { mark, head, tail } = ticketOf(speech, trail);
+  return (
+    <>
+      <Mark kind={mark} />
+      <p className="row-flow">
+        <output>
+          <b>{head}</b> <span>· {paymentText(speech, trail)}</span> <small>{tail}</small>
+        </output>{' '}
+        {/* It counts down, so it is outside of what is read aloud. */}
+        <small>{checksText(speech, trail, now)}</small>
+      </p>
+    </>
+  );
+}
+
+/** To ask for the status, and to pay somebody. */
+export function TransferActs({ client, name }: { readonly client: string; readonly name: string }) {
+  const { screen } = useShell();
+  const actions = useActions();
+  const speech = useFlowWords();
+  const chosen = useScreen((state) => state.transfers);
+  if (!speech) return null;
+  const { phone: says } = speech.says;
+  const all = transfersOf(speech.scenario, client);
+  const index = transferFor(all, chosen?.[client]);
+  const labels = all.map(({ to, amount }) => says.pay(ownerOf(speech, to), amount));
+  return (
+    <>
+      <button
+        type="button"
+        className="button quiet"
+        aria-label={says.statusLabel(name)}
+        onClick={() => actions.check(client)}
+      >
+        {says.status}
+      </button>
+      {all.length > 0 && (
+        <span className="pay">
+          <button
+            type="button"
+            className="button"
+            aria-label={`${name}: ${labels[index]}`}
+            onClick={() =>
+              actions.change(client, { kind: 'act', name: 'pay-to', fields: all[index]! })
+            }
+          >
+            {labels[index]}
+          </button>
+          <select
+            aria-label={`${name}: ${says.choose}`}
+            value={index}
+            onChange={({ target }) =>
+              screen.setState({ transfers: { ...chosen, [client]: Number(target.value) } })
+            }
+          >
+            {labels.map((label, i) => (
+              <option key={i} value={i}>
+                {label}
+              </option>
+            ))}
+          </select>
+        </span>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,94 @@
+/** What the phone cannot see: the calls of the followed operation, and the load on a flow that has a crowd. */
+import type { Trail } from '../../../engine/internal.ts';
+import { lookedAt } from '../../../store/run/looked.ts';
+import { count } from '../../../words/format.ts';
+import { placeName } from '../../../words/names.ts';
+import { useActions, useApp } from '../../base/context.ts';
+import { Mark, ToolIcon } from '../../base/icons/icons.tsx';
+import { callName, callState, trailName } from '../../told/flow-text.ts';
+import type { FlowWords } from '../../told/flow-text.ts';
+import { useCoarseTime, useFlowWords, useTrail } from '../../told/use-flows.ts';
+import './trail.css';
+
+/** The latest calls that there is room for; the panel has all. */
+const MOST_CALLS = 4;
+
+/** `overMap`: on a wide screen. A narrow one has it in the second phone's place. */
+export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
+  const speech = useFlowWords();
+  const trail = useTrail();
+  const { openPanel } = useActions();
+  if (!speech) return null;
+  const { says, scenario } = speech;
+  const { service, isFlow } = lookedAt(scenario);
+  const hasCrowd =
+    isFlow && scenario.clients.some((one) => one.workload && one.service === service);
+  return (
+    <section
+      className={overMap ? 'trail only-wide' : 'trail only-phone'}
+      aria-label={says.trail.title}
+      data-map-overlay={overMap ? '' : undefined}
+    >
+      {(trail !== undefined || !hasCrowd) && (
+        <div className="trail-calls">
+          <p className="trail-title">
+            {says.trail.title}
+            {trail && <b className="only-wide"> · {trailName(speech, trail)}</b>}
+          </p>
+          {trail ? <Calls speech={speech} trail={trail} /> : <p>{says.trail.idle}</p>}
+        </div>
+      )}
+      {hasCrowd && (overMap || !trail) && <Load speech={speech} />}
+      <button type="button" aria-label={says.trail.open} onClick={() => openPanel('payments')}>
+        <ToolIcon kind="onward" />
+      </button>
+    </section>
+  );
+}
+
+function Calls({ speech, trail }: { readonly speech: FlowWords; readonly trail: Trail }) {
+  const now = useCoarseTime();
+  const { says, words } = speech;
+  if (trail.calls.length === 0) {
+    const isRefused = trail.operation.outcome === 'failed' || trail.stage === trail.table.onCancel;
+    return <p>{isRefused ? says.trail.notBegun : trail.stage ? '…' : says.trail.notArrived}</p>;
+  }
+  return (
+    <ol>
+      {trail.calls.slice(-MOST_CALLS).map((call) => {
+        const { mark, text } = callState(speech, call, now);
+        return (
+          <li key={call.call}>
+            <Mark kind={mark} />
+            <span>
+              <b>{callName(speech, call)}</b> {placeName(words, call.service)}
+            </span>{' '}
+            <small>{text}</small>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+/** A bar is full at this count, until another is longer. */
+const LEAST_SCALE = 100;
+
+function Load({ speech: { says } }: { readonly speech: FlowWords }) {
+  const flows = useApp(({ slice }) => slice.flows);
+  const rows = (['requests', 'checks', 'pending'] as const).map((name) => ({
+    name,
+    n: flows?.[name].length ?? 0,
+  }));
+  const scale = Math.max(LEAST_SCALE, ...rows.map(({ n }) => n));
+  return (
+    <ul className="trail-load" aria-label={says.map.load}>
+      {rows.map(({ name, n }) => (
+        <li key={name} data-load={name}>
+          <b>{count(n)}</b> <span>{says.map[name]}</span>
+          <i style={{ scale: `${n / scale} 1` }} />
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,96 @@
+/** The page's catalogue with the names that a system's text gives to its places, people and services. */
+import type { Scenario } from '../engine/index.ts';
+import type { Messages } from './en.ts';
+import { placeName } from './names.ts';
+
+type Table = Readonly<Record<string, string>>;
+
+/** A key such as `person.fan-#` names every id that has a number in the place of `#`. */
+function namesOf(text: Table, prefix: string, ids: readonly string[], suffix = ''): Table {
+  const find = (id: string) => {
+    const key = `${prefix}.${id}${suffix}`;
+    return Object.hasOwn(text, key) ? text[key] : undefined;
+  };
+  return Object.fromEntries(
+    ids.flatMap((id) => {
+      const [, stem, number] = /^(.*\D)(\d+)$/.exec(id) ?? [];
+      const name = find(id) ?? (number && find(`${stem}#`)?.replace('#', number));
+      return name ? [[id, name]] : [];
+    }),
+  );
+}
+
+const idsOf = (all: readonly { readonly id: string }[]): string[] => all.map(({ id }) => id);
+
+/** A renamed place or person does not keep the built-in short form. */
+const without = (table: Table, renamed: Table): Table =>
+  Object.fromEntries(Object.entries(table).filter(([id]) => !Object.hasOwn(renamed, id)));
+
+export function withNames(words: Messages, text: Table, scenario: Scenario): Messages {
+  const { sites, hosts, clients, fibres, cuts, services } = scenario;
+  const placeIds = idsOf([...sites, ...hosts]);
+  const places = namesOf(text, 'place', placeIds);
+  const people = namesOf(text, 'person', idsOf(clients));
+  const sideIds = cuts.flatMap(({ groups = [] }) => groups.map(({ name }) => name));
+  const sides = namesOf(text, 'place', sideIds);
+  const named = {
+    ...words,
+    places: { ...namesOf(text, 'service', Object.keys(services)), ...words.places, ...places },
+    shortPlaces: {
+      ...without(words.shortPlaces, places),
+      ...namesOf(text, 'place', placeIds, '.short'),
+    },
+    people: { ...words.people, ...people },
+    initials: {
+      ...without(words.initials, people),
+      ...namesOf(text, 'person', idsOf(clients), '.initial'),
+    },
+    cuts: { ...words.cuts, ...namesOf(text, 'cut', idsOf(cuts)) },
+    groups: { ...words.groups, ...sides },
+    inGroup: { ...words.inGroup, ...sides },
+  } as Messages;
+  const cables = fibres
+    .filter(
+      ({ id, a, b }) =>
+        !Object.hasOwn(words.fibres, id) || Object.hasOwn(places, a) || Object.hasOwn(places, b),
+    )
+    .map(({ id, a, b }) => [id, `${placeName(named, a)}-${placeName(named, b)}`] as const);
+  return {
+    ...named,
+    fibres: {
+      ...words.fibres,
+      ...Object.fromEntries(cables),
+      ...namesOf(text, 'cable', idsOf(fibres)),
+    },
+  };
+}
+
+/** `# run|# runs`: the first form for 1, else the last. */
+const counted = (template: string, format: (n: number) => string) => (n: number) => {
+  const forms = template.split('|');
+  return (n === 1 ? forms[0]! : forms.at(-1)!).replace('#', format(n));
+};
+
+/** What a system calls the value of one key, and the buttons that read and write it. */
+export function valueWords(
+  text: Table,
+  service: string,
+  key: string,
+  format: (n: number) => string,
+) {
+  const [sign, button, noun, read] = ['value', 'write', 'noun', 'read'].map((part) =>
+    [`${part}.${service}.${key}`, `${part}.${service}`]
+      .filter((name) => Object.hasOwn(text, name))
+      .map((name) => text[name]!)
+      .at(0),
+  );
+  const nouns = noun?.split('|');
+  return {
+    ...(sign && { sign: counted(sign, format) }),
+    ...(button && { button: counted(button, format) }),
+    ...(nouns && { one: nouns[0]!, many: nouns.at(-1)! }),
+    ...(read && { read }),
+  };
+}
+
+export type ValueWords = ReturnType<typeof valueWords>;

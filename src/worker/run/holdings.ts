@@ -1,0 +1,90 @@
+/** What the map shows of the data beyond the value of one key: other services' signs, and what led to the value. */
+import type { Key, OperationRecord, Scenario, Simulation } from '../../engine/index.ts';
+import type { FlowsSeen } from '../../engine/internal.ts';
+import { isFlow, keptBy } from './looked.ts';
+import type { KeptName, LookedAt } from './looked.ts';
+
+/** The sign of a host that keeps a flow, or another service than the one that is looked at. */
+export interface ServiceSign {
+  readonly service: string;
+  readonly key: Key;
+  /** `unfinished`: the value counts the operations of a flow that have not ended. */
+  readonly kept: KeptName | 'unfinished';
+  /** Null while the host is down. */
+  readonly value: number | null;
+}
+
+export interface Holdings {
+  /** By host. */
+  readonly serviceSigns?: Readonly<Record<string, ServiceSign>>;
+  /** By host, what the confirmed writes that were sent there add to the key. Only where writes add up. */
+  readonly contributions?: Readonly<Record<string, number>>;
+  /** By host, the keys that are below zero there. */
+  readonly belowZero?: Readonly<Record<string, readonly Key[]>>;
+}
+
+/** The key of the first phone that it has, else its first. */
+function shownKeyOf({ services, clients }: Scenario, service: string): Key | undefined {
+  const { initial } = services[service]!;
+  const phone = clients.find(({ key }) => key !== undefined && Object.hasOwn(initial, key));
+  return phone?.key ?? Object.keys(initial)[0];
+}
+
+function serviceSignsOf(simulation: Simulation, looked: LookedAt, flows: FlowsSeen | undefined) {
+  const { scenario, replicas } = simulation;
+  const ids = Object.keys(scenario.services);
+  const signs = new Map<string, ServiceSign>();
+  for (const { slot, host: index, service: at } of replicas) {
+    const [host, service] = [scenario.hosts[index]!.id, ids[at]!];
+    const isWanted = looked.settings.hosts.includes(host)
+      ? looked.isFlow && service === looked.service
+      : !signs.has(host);
+    const key = isWanted ? shownKeyOf(scenario, service) : undefined;
+    if (key === undefined) continue;
+    const settings = scenario.services[service]!;
+    const kept = isFlow(settings, key) ? 'unfinished' : keptBy(settings, key);
+    const value =
+      kept === 'unfinished' ? flows?.unfinished[slot] : simulation.held(slot, key)?.data;
+    signs.set(host, { service, key, kept, value: value ?? null });
+  }
+  return signs.size > 0 && { serviceSigns: Object.fromEntries(signs) };
+}
+
+function contributionsOf({ services }: Scenario, key: Key, asked: readonly OperationRecord[]) {
+  const sums = new Map<string, number>();
+  for (const { op, outcome, service, replica } of asked) {
+    if (outcome !== 'ok' || op.key !== key || op.f !== 'update' || op.change.kind === 'act')
+      continue;
+    const host = services[service]!.hosts[replica]!;
+    const { kind, amount } = op.change;
+    sums.set(host, (sums.get(host) ?? 0) + (kind === 'add' ? amount : -amount));
+  }
+  return Object.fromEntries(sums);
+}
+
+function belowZeroOf({ scenario, replicas }: Simulation, looked: LookedAt) {
+  const index = Object.keys(scenario.services).indexOf(looked.service);
+  return Object.fromEntries(
+    replicas.flatMap(({ service, host, state, protocol }) => {
+      if (service !== index || !state) return [];
+      const below = protocol.versions(state).filter(({ value }) => (value.data ?? 0) < 0);
+      return [[scenario.hosts[host]!.id, below.map(({ key }) => key)]];
+    }),
+  );
+}
+
+/** `asked`: the operations on what is looked at. */
+export function holdingsOf(
+  simulation: Simulation,
+  looked: LookedAt,
+  asked: readonly OperationRecord[],
+  flows: FlowsSeen | undefined,
+): Holdings {
+  return {
+    ...serviceSignsOf(simulation, looked, flows),
+    ...(looked.addsUp && {
+      contributions: contributionsOf(simulation.scenario, looked.key, asked),
+      belowZero: belowZeroOf(simulation, looked),
+    }),
+  };
+}
