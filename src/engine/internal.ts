@@ -2,6 +2,11 @@
 export { COMMON_READINGS, simulationFor, valuesOf } from './reading/evaluate.ts';
 export type { Readings } from './reading/types.ts';
 export type { FlowsSeen, Link, Trail, TrailCall } from './scenario/flows-seen.ts';
+export { casesOf } from './reading/cases.ts';
+export type { Case, CaseGroup } from './reading/cases.ts';
+export { isMet, readingsIn as readingsOfConditions } from './lesson/conditions.ts';
+export { valueAt } from './scenario/assign.ts';
+export type { ScoreboardRow, View } from './systems/controls.ts';
 export { expandCrowd } from './scenario/crowd.ts';
 export { releasedUnit, runName } from './systems/deprecated.ts';
 export { BUILT_IN_SYSTEMS, builtInSystem } from './systems/index.ts';
@@ -15,3 +20,5 @@ export { evaluate } from './reading/evaluate.ts';
 export type { NamedReading, Reading, Result } from './reading/types.ts';
 export { PLACEHOLDER, loadText, readingsIn } from './systems/text.ts';
 export type { SystemText } from './systems/text.ts';
+export { bankOf } from './data/record.ts';
+export { wishOf } from './model.ts';

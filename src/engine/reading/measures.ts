@@ -71,7 +71,20 @@ const contents = (run: Simulation, filter: ReplicaFilter) =>
     }),
   );
 
-const CONFLICTS = {
+/** The number of each selected key. Null: there is none, or one has no running replica. */
+export function storedAt(run: Simulation, filter: ReplicaFilter) {
+  const keys = keysOf(run, filter);
+  if (keys.length === 0 || keys.some(({ replicas }) => replicas.length === 0)) return null;
+  return keys.map(({ service, key, replicas }) => {
+    const versions = replicas.flatMap(({ protocol, state }) =>
+      protocol.versions(state!).filter((version) => version.key === key),
+    );
+    const kind = kindsOf(run.scenario.services[service]!)(key);
+    return { service, key, value: agreed(versions, kind, run.begins(service, key)).data ?? 0 };
+  });
+}
+
+export const CONFLICTS = {
   overdraft: 'below-zero',
   lost: 'forgotten',
   declined: 'declined',
@@ -83,7 +96,10 @@ const CONFLICTS = {
 const accounts = (run: Simulation, { service, key }: KeyFilter) =>
   booksIn(run).filter((book) => matches(service, book.home) && matches(key, book.key));
 
-function discrepancies(run: Simulation, { kind, above = -Infinity, ...keys }: DiscrepancyFilter) {
+export function discrepancies(
+  run: Simulation,
+  { kind, above = -Infinity, ...keys }: DiscrepancyFilter,
+) {
   const found = billOf(run, accounts(run, keys)).conflicts.filter(
     (one) => (!kind || one.kind === CONFLICTS[kind]) && one.rupees > above,
   );
@@ -195,17 +211,8 @@ export const MEASURES: {
   },
 
   stored(run, filter) {
-    const keys = keysOf(run, filter);
-    if (keys.length === 0 || keys.some(({ replicas }) => replicas.length === 0))
-      return result(null);
-    const values = keys.map(({ service, key, replicas }) => {
-      const versions = replicas.flatMap(({ protocol, state }) =>
-        protocol.versions(state!).filter((version) => version.key === key),
-      );
-      const kind = kindsOf(run.scenario.services[service]!)(key);
-      return agreed(versions, kind, run.begins(service, key)).data ?? 0;
-    });
-    return result(sum(values));
+    const keys = storedAt(run, filter);
+    return result(keys && sum(keys.map(({ value }) => value)));
   },
   siblings(run, filter) {
     const counts = contents(run, filter).map(({ shown }) =>
@@ -246,6 +253,11 @@ export const MEASURES: {
     };
   },
   moneyCreated: (run) => result(moneyIn(run)?.made ?? null),
+  moneyInTransit: (run) => result(moneyIn(run)?.onTheWay ?? null),
+  cancelledCreditSpent(run) {
+    const money = moneyIn(run);
+    return result(money && sum(money.spentCredits.map(({ rupees }) => rupees)));
+  },
   breaches(run, { invariant }) {
     const found = invariantsOf(run, run.measures(), null).find(({ name }) => name === invariant);
     return result(found?.breaches ?? null);

@@ -90,7 +90,7 @@ function readingWith(more: v.ObjectEntries) {
     }),
     ...taking(['discrepancies', 'discrepancyAmount'], { ...keys, kind, above: optional(amount) }),
     ...taking(['covered', 'postingDelay'], keys),
-    ...taking(['moneyCreated', 'partitionTime'], {}),
+    ...taking(['moneyCreated', 'moneyInTransit', 'cancelledCreditSpent', 'partitionTime'], {}),
     ...taking(['breaches'], { invariant: v.picklist(COUNTED_INVARIANTS) }),
     ...taking(['convergenceTime', 'elapsed'], { since: moment }),
   ] as v.VariantOptions<'measure'>);
@@ -112,6 +112,7 @@ function readingWith(more: v.ObjectEntries) {
 const part: v.GenericSchema = readingWith({});
 export const namedReading = readingWith({
   unit: v.picklist(UNITS),
+  price: optional(number(0, LIMITS.money)),
 }) as v.GenericSchema as v.GenericSchema<unknown, Readings[string]>;
 
 /** By the field of a filter, the ids that any of these resolved scenarios has. */

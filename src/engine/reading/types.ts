@@ -88,6 +88,8 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
   postingDelay: KeyFilter;
   partitionTime: unknown;
   moneyCreated: unknown;
+  moneyInTransit: unknown;
+  cancelledCreditSpent: unknown;
   breaches: { readonly invariant: (typeof COUNTED_INVARIANTS)[number] };
   convergenceTime: { readonly since: Moment };
   elapsed: { readonly since: Moment };
@@ -114,8 +116,12 @@ export type Operand = Reading | number;
 
 export const UNITS = ['count', 'share', 'ms', 'rupees'] as const;
 
-/** The unit only says how the value is printed. */
-export type NamedReading = Reading & { readonly unit: (typeof UNITS)[number] };
+export type NamedReading = Reading & {
+  /** Only says how the value is printed. */
+  readonly unit: (typeof UNITS)[number];
+  /** An assumed cost in rupees for each unit of the value, which the viewer can change. */
+  readonly price?: number;
+};
 
 export type Readings = Readonly<Record<string, NamedReading>>;
 

@@ -2,24 +2,40 @@
 import type { Condition } from '../lesson/types.ts';
 import type { Setting } from '../scenario/types.ts';
 
+/** Among `choices`: the scenario as it is, without a strategy. */
+export const DEFAULT_CHOICE = 'default';
+
 /** A setting with a few named values, which combines with any choice. */
 export interface Slider {
   readonly id: string;
+  /** A step without settings is the scenario as it is. The path `strategy` chooses a strategy. */
   readonly steps: readonly { readonly id: string; readonly settings: readonly Setting[] }[];
 }
 
-export interface View {
+export interface ScoreboardRow {
+  readonly reading: string;
+  /** The row is marked as failed while this does not hold. */
+  readonly must?: Condition;
+  /** Further readings, listed under this one's cases. */
+  readonly related?: readonly string[];
+}
+
+/** A view's own take the place of the system's. */
+interface ViewControls {
+  /** What the choice row offers: strategies, modes and `default`. Absent: the three modes. */
+  readonly choices?: readonly string[];
+  /** At most four. */
+  readonly scoreboard?: readonly ScoreboardRow[];
+}
+
+export interface View extends ViewControls {
   readonly service: string;
   readonly key: string;
 }
 
-export interface Controls {
-  /** The strategies that the choice row offers. */
-  readonly choices?: readonly string[];
+export interface Controls extends ViewControls {
   readonly sliders?: readonly Slider[];
   readonly views?: readonly View[];
-  /** At most four. A row is marked as failed while `must` does not hold. */
-  readonly scoreboard?: readonly { readonly reading: string; readonly must?: Condition }[];
   /** Strategies by variants; each cell shows these readings of its run. */
   readonly grid?: {
     readonly rows: readonly string[];
@@ -27,3 +43,10 @@ export interface Controls {
     readonly cell: readonly string[];
   };
 }
+
+/** A scoreboard row whose reading must stay 0. */
+export const mustBeZero = (reading: string, ...related: string[]): ScoreboardRow => ({
+  reading,
+  must: [reading, 'is', 0],
+  ...(related.length > 0 && { related }),
+});

@@ -12,7 +12,8 @@ import type { Acted, Hand, Outlook, Tape } from '../../worker/run/messages.ts';
 import type { App } from '../state/app.ts';
 import { atRest } from './at-rest.ts';
 import { RunView } from '../run/run-view.ts';
-import type { Actions, State, Switched } from '../state/state.ts';
+import { WantedReadings } from '../run/wanted-readings.ts';
+import type { Actions, State, Switched, Travels } from '../state/state.ts';
 
 /** What each run has for itself; all else is as on the page. */
 const OWN = [
@@ -35,6 +36,8 @@ const OWN = [
 ] as const satisfies readonly (keyof State)[];
 
 type Own = Pick<State, (typeof OWN)[number]>;
+
+const NOTHING_MEASURED: Pick<Travels, 'readings' | 'cases'> = { readings: null, cases: {} };
 
 /** A way to the playhead that takes longer is told. */
 const TOLD_MS = 300;
@@ -59,6 +62,8 @@ export class Lane implements App {
   readonly save: () => void;
   private readonly ports: LanePorts;
   private readonly view: RunView;
+  readonly wanted = new WantedReadings();
+  private measured = NOTHING_MEASURED;
   /** The moment that is shown of the run as it is now; -1 = none is yet. */
   private shownAt: Micros = -1;
   private wayMs = 0;
@@ -85,9 +90,14 @@ export class Lane implements App {
         // Numbers and picture of another run come together.
         if (ended) this.publish(ended.held);
         this.view.frames.tell(frame);
+        this.measure();
       },
       // Only the page's own run is asked about its past and its other futures.
-      onFound: () => undefined,
+      onFound: (found) => {
+        if (found.kind !== 'readings') return;
+        this.measured = { readings: found.values, cases: found.cases };
+        this.publish();
+      },
       onActed: (acted) => this.hearActed(acted),
       onReplaced: () => this.comeBack(),
       onRunFailed: (detail) => this.fail('runFailed', detail),
@@ -137,6 +147,7 @@ export class Lane implements App {
       this.view.client.adopt(playhead, run.interventions);
       this.store.setState({ run, parked, trouble: null });
     } else {
+      this.measured = NOTHING_MEASURED;
       this.view.lead(null, true);
       this.failed = false;
       this.view.client.load(this.tapeOf(run));
@@ -149,7 +160,15 @@ export class Lane implements App {
     const { ports } = this;
     const { scenario } = ports.page.store.getState();
     const known = atRest(run, scenario, ports.playhead());
-    return { ...known, run, replaying: 'blank', reached: 0, replayed: null, trouble: null };
+    return {
+      ...known,
+      run,
+      replaying: 'blank',
+      reached: 0,
+      replayed: null,
+      trouble: null,
+      travels: null,
+    };
   }
 
   /** Lets a hand act here, or with null ends all that is broken; `told`: the tape then, null = as before. */
@@ -178,6 +197,13 @@ export class Lane implements App {
     this.wayMs += elapsedMs;
     if (this.view.settledAt !== playhead || this.behind) this.view.client.ask(playhead, true);
     else this.wayMs = 0;
+    if (!this.behind) this.measure();
+  }
+
+  /** Asks for the wanted readings at the moment that is shown, if they are due. */
+  private measure(): void {
+    const study = this.wanted.due({ ...this.ports.page.store.getState(), playhead: this.shownAt });
+    if (study) this.view.client.study(study);
   }
 
   /** Tells the screen what is new here and on the page; what was heard of another run waits for it. */
@@ -194,6 +220,7 @@ export class Lane implements App {
       ...before,
       ...held,
       ...view.takeNews(),
+      travels: page.travels && { ...page.travels, ...this.measured },
       moment: back ? null : before.moment,
       reached: view.reached,
       replaying: blank ? 'blank' : replaying,
@@ -210,6 +237,7 @@ export class Lane implements App {
   /** What was shown is of another run, or of this one before an act. */
   private unsettle(): void {
     this.shownAt = -1;
+    this.wanted.forget();
     this.view.forget();
   }
 

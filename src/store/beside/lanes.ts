@@ -210,6 +210,8 @@ export class Lanes {
         } else this.ports.page.store.setState({ notice: { key: 'locked', parameters: {} } });
       },
       openPanel: open,
+      travel: (trip) =>
+        trip.kind === 'readings' ? lane.wanted.change(trip) : actions.travel(trip),
       cannotOpen: () => {
         lane.store.setState({ panel: null });
         actions.cannotOpen();

@@ -11,6 +11,7 @@ import type { Branch } from '../../worker/run/slice-types.ts';
 import { futuresOf, partedAt } from '../run/futures.ts';
 import type { Replays } from './replays.ts';
 import type { Session } from '../run/session.ts';
+import { WantedReadings } from '../run/wanted-readings.ts';
 import type { State, Travels, Trip } from '../state/state.ts';
 
 const NOTHING: Travels = {
@@ -43,10 +44,7 @@ export class TimeMachine {
   /** What is to be told of the run as it grows, and up to where that is known or asked for. */
   private marking: (Trip & { kind: 'marks' }) | null = null;
   private marked: Micros = -1;
-  /** The moment for which readings were last requested. */
-  private counted: Micros = -1;
-  /** One entry for each request, so that a reading stays while any component wants it. */
-  private readings: string[] = [];
+  private readonly wanted = new WantedReadings();
   /** The act that was moved last, where it stands now, and the future that this made. */
   private shifted: { readonly act: Intervention; readonly run: Run } | null = null;
   /** The moment that the comparison is, or will be, about. */
@@ -88,11 +86,7 @@ export class TimeMachine {
         this.mark(this.state);
         return;
       case 'readings':
-        for (const reading of trip.readings) {
-          if (trip.wanted) this.readings.push(reading);
-          else this.readings.splice(this.readings.indexOf(reading), 1);
-        }
-        this.counted = -1;
+        this.wanted.change(trip);
         this.count(this.state);
         return;
       case 'step':
@@ -134,7 +128,7 @@ export class TimeMachine {
     this.stay();
     this.comparedAt = -1;
     this.marked = -1;
-    this.counted = -1;
+    this.wanted.forget();
     const { travels } = this.state;
     const readings = isSameSystem ? (travels?.readings ?? null) : null;
     if (travels) this.patch({ marks: null, stepped: null, comparison: null, readings });
@@ -150,7 +144,7 @@ export class TimeMachine {
         this.arrive(found);
         return;
       case 'readings':
-        this.patch({ readings: found.values });
+        this.patch({ readings: found.values, cases: found.cases });
         return;
       case 'differ':
         if (found.branch === this.state.travels?.beside) this.patch({ comparison: found });
@@ -171,17 +165,15 @@ export class TimeMachine {
     this.parts.session.client.study(this.marking);
   }
 
-  /** Of a run that plays about twice a second, of one that stands at once. */
-  private count({ playhead, playing, speed, replaying }: State): void {
-    const pause = playing ? WHILE_PLAYING * Math.max(1, speed.factor) : 0;
-    const moved = Math.abs(playhead - this.counted);
+  private count(state: State): void {
     // On the way to another moment the numbers of the one before would pass for its own.
-    if (replaying !== null && this.state.travels?.readings) this.patch({ readings: null });
-    if (replaying !== null || (this.counted >= 0 && (moved === 0 || moved < pause))) return;
-    this.counted = playhead;
-    const { client } = this.parts.session;
-    if (this.readings.length > 0)
-      client.study({ kind: 'readings', time: playhead, readings: [...new Set(this.readings)] });
+    if (state.replaying !== null) {
+      this.wanted.forget();
+      if (this.state.travels?.readings) this.patch({ readings: null });
+      return;
+    }
+    const study = this.wanted.due(state);
+    if (study) this.parts.session.client.study(study);
   }
 
   private step({ by, direction }: Trip & { kind: 'step' }): void {

@@ -52,7 +52,9 @@ export const PANELS = {
   switch: {},
   cap: { ofOneRun: true, modeless: true },
   system: { ofOneRun: true, modeless: true },
-  bill: { ofOneRun: true, modeless: true },
+  sliders: { ofOneRun: true, modeless: true },
+  cases: { ofOneRun: true, modeless: true },
+  bill: { ofOneRun: true, modeless: true, viewOf: 'cases' },
   payments: { ofOneRun: true, modeless: true },
 } as const satisfies Record<string, Known>;
 

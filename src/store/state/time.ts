@@ -1,5 +1,6 @@
 /** The moment on screen: where it is, how it moves, and which futures were left. */
 import type { Intervention, Micros } from '../../engine/index.ts';
+import type { CaseGroup } from '../../engine/internal.ts';
 import type { Comparison, Marks, Stepped } from '../../worker/run/messages.ts';
 import type { Stride } from '../../worker/run/steps.ts';
 import type { Branch } from '../../worker/run/slice-types.ts';
@@ -34,6 +35,8 @@ export interface Travels {
   readonly comparison: Comparison | null;
   /** The values of the wanted readings at the playhead, by their JSON. */
   readonly readings: Readonly<Record<string, number | null>> | null;
+  /** The same for the cases that are wanted, by the JSON of `{casesOf: reading}`. */
+  readonly cases?: Readonly<Record<string, readonly CaseGroup[]>>;
 }
 
 /** How fast model time runs. `auto`: see pace.ts; otherwise fixed. */

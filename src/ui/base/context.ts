@@ -14,6 +14,8 @@ export interface ShellContext {
   readonly app: App;
   /** Side by side: this run's position from the left, counted from 1. Absent for the first. */
   readonly runIndex?: number;
+  /** Side by side: the page's own run, where `app` may be another. */
+  readonly page?: App;
   /** The system that the run belongs to, with its text in the current language. */
   readonly system?: { readonly record: SystemRecord; readonly text: SystemText } | undefined;
   readonly words: Messages;

@@ -10,25 +10,11 @@ type Seen = Pick<State, 'scenario' | 'slice'>;
 export interface OwnPage {
   /** The page's catalogue, with the names of this system. */
   readonly words: Messages;
-  readonly Rule: ComponentType;
   readonly Phones: ComponentType;
-  readonly Verdict: ComponentType;
-  /** In the panel of a system, after what there is to try. */
-  readonly Section?: ComponentType;
-  /** What is shown in place of the panel that is open; null: that one. */
-  readonly panel?: (state: Pick<State, 'scenario' | 'panel'>) => State['panel'];
   /** `cards`: whose phones were chosen. Null: what the page says by itself is right. */
   readonly caption: (state: Seen, cards: readonly string[]) => string | null;
   /** `short`: it is laid out as on a phone. */
   readonly map: (model: MapModel, state: Seen, short: boolean) => MapModel;
   /** Of a message that carries on what a hand asked for; undefined: the usual one. */
   readonly label: (flight: FlightFrame, state: Seen) => string | undefined;
-  /** Side by side: what a run is called and how another is chosen, what its phones and its end say, the hands. */
-  readonly lanes: {
-    readonly Name: ComponentType;
-    readonly Choice: ComponentType<{ readonly label: string }>;
-    readonly Phones: ComponentType;
-    readonly End: ComponentType<{ readonly named: boolean }>;
-    readonly Hands: ComponentType;
-  };
 }

@@ -61,6 +61,8 @@ export interface Screen {
   readonly subject: string | null;
   /** The glossary entry that lies over the page. */
   readonly term: Term | null;
+  /** The reading whose cases were asked for last. */
+  readonly cases: string | null;
   /** Single keys that do something else with the system on screen. */
   readonly keys: Readonly<Record<string, () => void>>;
 }
@@ -93,6 +95,7 @@ export function createScreen(): StoreApi<Screen> {
     storm: null,
     subject: null,
     term: null,
+    cases: null,
     keys: {},
   }));
 }

@@ -1,7 +1,7 @@
 /** The system on screen, its sentences, and the values of its readings. */
 import { useEffect, useMemo } from 'react';
 import { PLACEHOLDER, readingsIn } from '../../engine/internal.ts';
-import type { NamedReading, Readings } from '../../engine/internal.ts';
+import type { CaseGroup, NamedReading, Readings } from '../../engine/internal.ts';
 import { count, rupees, shortTime } from '../../words/format.ts';
 import { useActions, useApp, useShell } from './context.ts';
 
@@ -18,19 +18,33 @@ const FORMATS: Readonly<Record<NamedReading['unit'], (value: number) => string>>
 export const formatReading = ({ unit }: NamedReading, value: number | null): string =>
   value === null ? '—' : FORMATS[unit](value);
 
-/** The values of the system's readings with these names, at the playhead. Null until all are measured. */
-export function useReadings(names: readonly string[]): Values | null {
-  const readings = useShell().system?.record.readings ?? {};
+/** Has the worker keep these requests up to date while the component is mounted. */
+function useWanted(requests: readonly string[]): void {
   const { travel } = useActions();
+  const json = JSON.stringify(requests);
+  useEffect(() => {
+    const readings = JSON.parse(json) as string[];
+    if (readings.length === 0) return undefined;
+    travel({ kind: 'readings', readings, wanted: true });
+    return () => travel({ kind: 'readings', readings, wanted: false });
+  }, [travel, json]);
+}
+
+/** The cases behind a reading, at the playhead. Null until they are found. */
+export function useCases(reading: NamedReading | undefined): readonly CaseGroup[] | null {
+  const request = JSON.stringify({ casesOf: reading });
+  useWanted(reading ? [request] : []);
+  return useApp(({ travels }) => (travels?.readings && travels.cases?.[request]) ?? null);
+}
+
+/** The values of the readings with these names, by default the system's, at the playhead. Null until all are measured. */
+export function useReadings(names: readonly string[], among?: Readings): Values | null {
+  const { system } = useShell();
+  const readings = among ?? system?.record.readings ?? {};
   const known = [...new Set(names)].filter((name) => Object.hasOwn(readings, name));
   const request = JSON.stringify(known.map((name) => [name, JSON.stringify(readings[name])]));
   const entries = useMemo(() => JSON.parse(request) as [string, string][], [request]);
-  useEffect(() => {
-    if (entries.length === 0) return undefined;
-    const wanted = entries.map(([, json]) => json);
-    travel({ kind: 'readings', readings: wanted, wanted: true });
-    return () => travel({ kind: 'readings', readings: wanted, wanted: false });
-  }, [travel, entries]);
+  useWanted(entries.map(([, json]) => json));
   const measured = useApp(({ travels }) => travels?.readings);
   return useMemo(
     () =>

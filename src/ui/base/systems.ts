@@ -4,7 +4,8 @@ import type { App } from '../../store/state/app.ts';
 import { useApp, useShell } from './context.ts';
 
 export function useSystems(): readonly App[] {
-  const { app } = useShell();
+  const shell = useShell();
+  const app = shell.page ?? shell.app;
   const lanes = useApp((state) => state.lanes);
   // The runs beside change with the list that the page knows of.
   return useMemo(() => [app, ...(lanes.length > 0 ? app.lanes() : [])], [app, lanes]);

@@ -2,7 +2,8 @@
 import { useEffect, useRef, useState } from 'react';
 import type { ComponentType } from 'react';
 import { panelOf } from '../../store/state/panels.ts';
-import type { Panel } from '../../store/state/state.ts';
+import { lookedAt } from '../../store/run/looked.ts';
+import type { Panel, State } from '../../store/state/state.ts';
 import type { WordsLanguage } from '../../words/load.ts';
 import { loadMoment } from '../proof/use-moment.ts';
 import { closerPlates, drawnPlates, opened } from '../map/late-parts.tsx';
@@ -84,9 +85,15 @@ function useNextSystem(panel: Panel | null): void {
   }, [panel, words, language]);
 }
 
+/** Where no order of answers is checked, the evidence is the ledger's cases. */
+function shownPanel({ panel, scenario }: State): Panel | null {
+  if (panel !== 'why') return panel;
+  const { merges, isRegister } = lookedAt(scenario);
+  return merges || isRegister ? panel : 'cases';
+}
+
 export function Panels() {
-  const { own } = useShell();
-  const panel = useApp((state) => own?.panel?.(state) ?? state.panel);
+  const panel = useApp(shownPanel);
   useNextSystem(panel);
   const way = useWay(panel);
   // A moment that is shown has its own way back, and is part of what was opened.

@@ -27,6 +27,7 @@ import { TrailPlace } from '../page/trail/trail-place.tsx';
 import type { Load } from '../base/late.ts';
 import { mistakesIn } from '../../store/run/broken.ts';
 import { OPENING_SCENARIO } from '../../store/run/first-run.ts';
+import { lookedAt } from '../../store/run/looked.ts';
 import { isAsShipped } from '../../store/run/main-service.ts';
 import { isModeless } from '../../store/state/panels.ts';
 import type { Beat, State } from '../../store/state/state.ts';
@@ -127,6 +128,19 @@ function SystemPlace() {
   return <div className="system-place">{wanted && Plate && createElement(Plate)}</div>;
 }
 
+const loadScoreboard: Load<ComponentType> = async () =>
+  (await import('../page/scoreboard/scoreboard.tsx')).Scoreboard;
+
+/** A lesson has figures of its own. */
+function ScoreboardPlace() {
+  const { system } = useShell();
+  const wanted = useApp(
+    ({ lesson, scenario }) => lesson === null && Boolean(system ?? lookedAt(scenario).audit),
+  );
+  const Scoreboard = useLate(wanted ? loadScoreboard : null);
+  return wanted && Scoreboard && createElement(Scoreboard);
+}
+
 const loadLesson = () => import('../page/lesson/lesson.tsx');
 
 /** The open lesson's parts of the page; `awaited` while they are being fetched. */
@@ -166,7 +180,7 @@ function Stage({ map }: { readonly map: ReactNode }) {
   const comparing = useApp((state) => state.lanes.length > 0);
   const beside = useLate(comparing ? loadLanes : null, useActions().cannotOpen);
   const { lesson, awaited } = useLesson();
-  const isLive = beat === null && !own;
+  const isLive = beat === null;
   const place = (
     <div className="map">
       {map}
@@ -174,6 +188,7 @@ function Stage({ map }: { readonly map: ReactNode }) {
       <MapSwitch />
       <SystemPlace />
       <TrailPlace overMap />
+      <ScoreboardPlace />
       <Trouble />
       <EndPlace />
     </div>
@@ -198,13 +213,13 @@ function Stage({ map }: { readonly map: ReactNode }) {
             <Top />
             {lesson ? <lesson.Column /> : <Caption />}
             <div className={come.rule ? 'part-rule' : 'part-rule later'}>
-              {own ? <own.Rule /> : <ModeRow />}
+              <ModeRow />
             </div>
             {isLive && <DashboardPlace />}
             <Phones />
             {!isLive && (
               <div className={come.verdict ? 'part-verdict' : 'part-verdict later'}>
-                {own ? <own.Verdict /> : <VerdictPlace />}
+                <VerdictPlace />
               </div>
             )}
           </section>

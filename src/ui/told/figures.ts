@@ -56,11 +56,13 @@ export function consistencyOf(
 ): Consistency {
   // Replicas that have converged on more sales than there was stock are no success.
   if (oversold) return { grade: 'bad', text: says.oversold };
-  if (lookedAt(scenario).merges) {
+  const { merges, isRegister } = lookedAt(scenario);
+  if (merges) {
     return agree
       ? { grade: 'good', text: says.converged }
       : { grade: 'partial', text: says.diverged({ n: replicasBehind }) };
   }
+  if (!isRegister) return { grade: 'none', text: says.notChecked };
   if (violations > 0) return { grade: 'bad', text: says.violations({ n: violations }) };
   if (verdict === 'violated') return { grade: 'bad', text: says.notLinearizable };
   if (verdict === 'unknown') return { grade: 'none', text: says.undecided };

@@ -1,6 +1,6 @@
 /** What sentences are made of: names of copies, cables, people and operations, in words. */
 import type { ChronicleLine, OperationId, OperationRecord, Scenario } from '../../engine/index.ts';
-import { wishOf } from '../../store/run/payment-settings.ts';
+import { wishOf } from '../../engine/internal.ts';
 import type { Messages } from '../../words/en.ts';
 import { list } from '../../words/format.ts';
 import type { InsideMessages } from '../../words/load-inside.ts';

@@ -1,6 +1,6 @@
 /** A payment between banks in words: what its phone can know, and what banks and switch have really done. */
 import type { Followed, Hop, Micros, Scenario, Tally } from '../../engine/index.ts';
-import { bankOf } from '../../store/run/payment-settings.ts';
+import { bankOf } from '../../engine/internal.ts';
 import type { Messages } from '../../words/en.ts';
 import type { PaymentMessages } from '../../words/load-payments.ts';
 import { personName, placeName } from '../../words/names.ts';

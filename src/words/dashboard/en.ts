@@ -25,6 +25,8 @@ export const en = {
     mergingGloss: 'data that merges',
     linearizable: 'Linearizable',
     notLinearizable: 'Not linearizable',
+    notChecked: 'Not checked',
+    unchecked: 'The order of these answers is not checked; the ledger is.',
     undecided: 'Not decided',
     noAnswers: 'No answers yet',
     converged: 'Converged',

@@ -25,6 +25,8 @@ export const hiLatn: DashboardMessages = {
     mergingGloss: 'merge hone wala data',
     linearizable: 'Linearizable',
     notLinearizable: 'Linearizable nahi',
+    notChecked: 'Check nahi hua',
+    unchecked: 'In jawabon ka order check nahi hota; ledger check hota hai.',
     undecided: 'Abhi tay nahi',
     noAnswers: 'Abhi jawab nahi',
     converged: 'Converged',

@@ -25,6 +25,8 @@ export const hi: DashboardMessages = {
     mergingGloss: 'मर्ज होने वाला डेटा',
     linearizable: 'Linearizable',
     notLinearizable: 'Linearizable नहीं',
+    notChecked: 'जाँच नहीं हुई',
+    unchecked: 'इन जवाबों के क्रम की जाँच नहीं होती; ledger की होती है।',
     undecided: 'अभी तय नहीं',
     noAnswers: 'अभी जवाब नहीं',
     converged: 'Converged',

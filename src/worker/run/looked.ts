@@ -34,6 +34,10 @@ export interface LookedAt {
   readonly isBehindFlows: boolean;
   /** Its value is the sum of its writes, so each host's part of it can be shown. */
   readonly addsUp: boolean;
+  /** The checker judges the order of its answers: it neither merges nor keeps each change by itself. */
+  readonly isRegister: boolean;
+  /** What is checked of its money: that none is created, or that the ledger agrees with the answers. */
+  readonly audit: 'moneyCreated' | 'reconciliation' | undefined;
   /** Which page of its own it has, in place of rule, phones and verdict. */
   readonly own: OwnName | undefined;
 }
@@ -78,6 +82,18 @@ const OWN: Readonly<Record<string, OwnName>> = {
   clearing: 'bill',
 };
 
+const AUDITS: Readonly<Record<string, LookedAt['audit']>> = {
+  payments: 'moneyCreated',
+  saga: 'moneyCreated',
+  'two-phase': 'moneyCreated',
+  flow: 'moneyCreated',
+  ledger: 'reconciliation',
+  clearing: 'reconciliation',
+};
+
+/** The kinds that keep each change by itself. */
+const LOGGED = /^(account|payments|saga|two-phase|terminal|orders|clearing|flow)$/;
+
 /** By `keys`, of which the longest beginning counts, as the engine reads them. */
 function groupOf({ keys }: Pick<ServiceSettings, 'keys'>, key: Key): KeySettings | undefined {
   const [group] = Object.entries(keys ?? {})
@@ -115,6 +131,8 @@ function sightOf(services: Scenario['services'], service: string, key: Key): Loo
     isBehindFlows,
     addsUp: SUMS.test(kind ?? ''),
     own: isBehindFlows ? 'bill' : kind && OWN[kind],
+    isRegister: join === 'last-writer' && !LOGGED.test(kind ?? ''),
+    audit: isBehindFlows ? 'reconciliation' : kind && AUDITS[kind],
   };
 }
 

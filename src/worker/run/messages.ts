@@ -10,6 +10,7 @@ import type {
   Run,
   Scenario,
 } from '../../engine/index.ts';
+import type { CaseGroup } from '../../engine/internal.ts';
 import type { Differences } from './differences.ts';
 import type { Branch, Inspection, Slice } from './slice-types.ts';
 import type { FeedNews } from './feed-news.ts';
@@ -114,7 +115,7 @@ export type Study =
     }
   /** The step that is looked for is not wanted any more. */
   | { readonly kind: 'no-step' }
-  /** Each reading is given as its JSON. */
+  /** Each reading is given as its JSON; that of `{casesOf: reading}` asks for its cases. */
   | { readonly kind: 'readings'; readonly time: Micros; readonly readings: readonly string[] }
   /** How the run differs at `time` from the branch of this id, whose run is `run`. */
   | {
@@ -156,7 +157,11 @@ export type Found =
   | ({ readonly kind: 'marks' } & Marks)
   | ({ readonly kind: 'step'; readonly question: number } & Stepped)
   | ({ readonly kind: 'differ' } & Comparison)
-  | { readonly kind: 'readings'; readonly values: Readonly<Record<string, number | null>> }
+  | {
+      readonly kind: 'readings';
+      readonly values: Readonly<Record<string, number | null>>;
+      readonly cases: Readonly<Record<string, readonly CaseGroup[]>>;
+    }
   /** The other run cannot be simulated, or what answers could not be fetched. */
   | { readonly kind: 'failed'; readonly of: Study['kind']; readonly detail: string };
 

@@ -3,8 +3,8 @@
  * was, and how another run stands at the same moment. Fetched with the first such question. Long ways
  * are gone in slices; nothing here touches the run on screen.
  */
-import { evaluate } from '../../engine/internal.ts';
-import type { Reading } from '../../engine/internal.ts';
+import { casesOf, evaluate } from '../../engine/internal.ts';
+import type { CaseGroup, Reading } from '../../engine/internal.ts';
 import type { Micros, Run, Simulation } from '../../engine/index.ts';
 import { differences } from './differences.ts';
 import { createSimulation } from './judged.ts';
@@ -113,10 +113,14 @@ export class Scholar {
   private read({ kind, time, readings }: Of<'readings'>): void {
     const { host } = this;
     const simulation = host.at(Math.min(time, host.ahead.now));
-    const values = readings.map(
-      (json) => [json, evaluate(JSON.parse(json) as Reading, simulation).value] as const,
-    );
-    this.tell({ kind, values: Object.fromEntries(values) });
+    const values: Record<string, number | null> = {};
+    const cases: Record<string, CaseGroup[]> = {};
+    for (const json of readings) {
+      const request = JSON.parse(json) as Reading | { casesOf: Reading };
+      if ('casesOf' in request) cases[json] = casesOf(request.casesOf, simulation);
+      else values[json] = evaluate(request, simulation).value;
+    }
+    this.tell({ kind, values, cases });
   }
 
   private *stepOn(study: Of<'step'>): Work {

@@ -1,5 +1,6 @@
 import type { SystemRecord } from '../system.ts';
 import { CLAIMS, READINGS } from './claims.ts';
+import { CONTROLS, SCOREBOARD_READINGS } from './controls.ts';
 import { BACKWARDS } from './people.ts';
 import { merging, timelineWith } from './scenario.ts';
 import { STORY, STORY_READINGS } from './story.ts';
@@ -13,7 +14,8 @@ export const MERGING: SystemRecord = {
     seats: { only: { service: 'seats' } },
     'one-city': { only: { service: 'seats', site: 'mumbai' } },
   },
-  readings: { ...READINGS, ...STORY_READINGS },
+  readings: { ...READINGS, ...STORY_READINGS, ...SCOREBOARD_READINGS },
+  ...CONTROLS,
   claims: CLAIMS,
   freePlay: true,
   ...STORY,

@@ -1,5 +1,6 @@
 import type { SystemRecord } from '../system.ts';
 import { CLAIMS, READINGS } from './claims.ts';
+import { CONTROLS, SCOREBOARD_READINGS } from './controls.ts';
 import { paytm } from './scenario.ts';
 import { STORY, STORY_READINGS } from './story.ts';
 
@@ -7,7 +8,8 @@ export const PAYTM: SystemRecord = {
   scenario: paytm,
   // Cards and NEFT are the same whatever the wallet does.
   variants: { wallet: { only: { service: 'wallet' } } },
-  readings: { ...READINGS, ...STORY_READINGS },
+  readings: { ...READINGS, ...STORY_READINGS, ...SCOREBOARD_READINGS },
+  ...CONTROLS,
   claims: CLAIMS,
   preview: { variant: 'wallet', strategy: 'later-wins' },
   freePlay: true,

@@ -2,6 +2,7 @@ import { ms } from '../../scenario/common.ts';
 import type { Intervention } from '../../scenario/types.ts';
 import type { SystemRecord } from '../system.ts';
 import { CLAIMS, READINGS } from './claims.ts';
+import { CONTROLS, SCOREBOARD_READINGS } from './controls.ts';
 import { CONTROL, announcer, trains } from './scenario.ts';
 import { STORY, STORY_READINGS } from './story.ts';
 
@@ -26,7 +27,8 @@ export const TRAINS: SystemRecord = {
     },
     control: { timeline: trains.timeline.map((act) => ({ ...act, fibres: [CONTROL] })) },
   },
-  readings: { ...READINGS, ...STORY_READINGS },
+  readings: { ...READINGS, ...STORY_READINGS, ...SCOREBOARD_READINGS },
+  ...CONTROLS,
   claims: CLAIMS,
   preview: { variant: 'cut', strategy: 'wait' },
   freePlay: true,

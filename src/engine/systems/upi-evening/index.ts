@@ -2,6 +2,7 @@ import { blockOf } from '../../scenario/one-way.ts';
 import type { SystemRecord } from '../system.ts';
 import { ANSWERS_LOST } from '../upi/scenario.ts';
 import { CLAIMS, READINGS } from './claims.ts';
+import { CONTROLS, SCOREBOARD_READINGS } from './controls.ts';
 import { CUT, upiEvening } from './scenario.ts';
 import { STORY, STORY_READINGS } from './story.ts';
 
@@ -18,7 +19,8 @@ export const UPI_EVENING: SystemRecord = {
       ],
     },
   },
-  readings: { ...READINGS, ...STORY_READINGS },
+  readings: { ...READINGS, ...STORY_READINGS, ...SCOREBOARD_READINGS },
+  ...CONTROLS,
   claims: CLAIMS,
   ...STORY,
 };

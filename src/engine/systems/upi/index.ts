@@ -1,6 +1,7 @@
 import { ms } from '../../scenario/common.ts';
 import type { SystemRecord } from '../system.ts';
 import { CLAIMS, READINGS } from './claims.ts';
+import { CONTROLS, SCOREBOARD_READINGS } from './controls.ts';
 import { BANK_LINE, upi } from './scenario.ts';
 import { STORY, STORY_READINGS, pays } from './story.ts';
 
@@ -34,7 +35,8 @@ export const UPI: SystemRecord = {
       timeline: [payment, { kind: 'crash', at: PAID_AT + ms(20), host: ALONE }],
     },
   },
-  readings: { ...READINGS, ...STORY_READINGS },
+  readings: { ...READINGS, ...STORY_READINGS, ...SCOREBOARD_READINGS },
+  ...CONTROLS,
   claims: CLAIMS,
   preview: { variant: 'cut' },
   ...STORY,

@@ -4,12 +4,12 @@
  */
 import { use, useEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
-import { ruleNow } from '../../../store/run/main-service.ts';
 import { isModeless, isOfOneRun, panelOf } from '../../../store/state/panels.ts';
 import { loadLaneWords } from '../../../words/load-lanes.ts';
 import { ToolIcon } from '../icons/icons.tsx';
 import { Replaying } from '../replaying.tsx';
 import { useActions, useApp, useShell, useWords } from '../context.ts';
+import { useRunName } from '../controls.ts';
 import { useLate } from '../late.ts';
 import { linkTerms } from '../terms.tsx';
 import { PanelBefore } from './before.ts';
@@ -94,18 +94,20 @@ export function Panel(props: {
 
 /** Beside others a panel says whose it is: several may have one rule. */
 function Whose() {
-  const { rules } = useWords();
-  const mode = useApp(ruleNow);
   const beside = useApp(({ lanes, panel }) => lanes.length > 0 && isOfOneRun(panel));
-  const { runIndex: n = 1, own } = useShell();
+  const { runIndex: n = 1 } = useShell();
   const of = useApp(({ lanes }) => lanes.length + 1);
   const says = useLate(beside ? loadLaneWords : null);
   return (
     beside && (
       <small>
         {says && `${says.system({ n, of })}: `}
-        {own ? <own.lanes.Name /> : rules[mode].term}
+        <RunName />
       </small>
     )
   );
+}
+
+function RunName() {
+  return useRunName().name;
 }

@@ -169,7 +169,7 @@ function FreeBar() {
   const room = useScreen((state) => state.room);
   const canUndo = useApp((state) => state.canUndo);
   const broken = useEverySystem(isBroken);
-  const { app } = useShell();
+  const { app, system } = useShell();
   const beside = useApp((state) => state.lanes.length > 0);
   return (
     <>
@@ -186,7 +186,7 @@ function FreeBar() {
         icon="beside"
         label={words.bar.beside}
         pressed={beside}
-        onClick={() => turnSideBySide(app)}
+        onClick={() => turnSideBySide(app, system)}
       />
       <TrafficChoice />
       {/* Room view has no header. */}

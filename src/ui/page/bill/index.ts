@@ -11,11 +11,7 @@ import { loadBill } from '../../../words/load-bill.ts';
 import type { BillMessages } from '../../../words/load-bill.ts';
 import { fetchLate } from '../../base/late.ts';
 import type { OwnPage } from '../../base/own-page.ts';
-import { ConflictsSection } from '../../panels/bill/conflicts.tsx';
-import { Board } from './board.tsx';
-import { LANES } from './lanes.tsx';
 import { WayPhones } from './phones.tsx';
-import { WayChoice } from './way-choice.tsx';
 import '../payments/flow-choice.css';
 import './bill.css';
 
@@ -63,16 +59,9 @@ export async function billPage(own: Messages, language: WordsLanguage): Promise<
   const says = await fetchLate(loadBill, language);
   return {
     words: withThose(own, namesBy(own)),
-    Rule: WayChoice,
     Phones: WayPhones,
-    Verdict: Board,
-    Section: ConflictsSection,
-    // No order of a terminal's answers is judged: the evidence is the list.
-    panel: ({ scenario, panel }) =>
-      panel === 'why' && wayOf(lookedAt(scenario)) !== 'wallet' ? 'bill' : null,
     caption: (state) => captionOf(says, state),
     map: (model, state) => mapOf(own, says, model, state),
     label: () => undefined,
-    lanes: LANES,
   };
 }

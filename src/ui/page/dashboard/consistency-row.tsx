@@ -39,13 +39,15 @@ function Count({ text }: { readonly text: string }) {
 export function ConsistencyRow({ view }: { readonly view: View }) {
   const { scenario, metrics, other } = view;
   const { consistency: says } = view.says;
-  const { merges } = lookedAt(scenario);
+  const { merges, isRegister } = lookedAt(scenario);
   const { grade, text } = consistencyOf(view.says, scenario, metrics);
   const stepsOf: (metrics: Metrics) => Curve['points'] = merges ? divergenceSteps : violationSteps;
-  const curves: Curve[] = [
-    { points: stepsOf(metrics), colour: COLOURS[merges ? 'partial' : grade], steps: true },
-  ];
-  if (other)
+  // A line at zero would say that no violation was found.
+  const isChecked = merges || isRegister;
+  const curves: Curve[] = isChecked
+    ? [{ points: stepsOf(metrics), colour: COLOURS[merges ? 'partial' : grade], steps: true }]
+    : [];
+  if (other && isChecked)
     curves.push({
       points: stepsOf(other.metrics),
       colour: OTHER_COLOUR,
@@ -59,7 +61,7 @@ export function ConsistencyRow({ view }: { readonly view: View }) {
       label={merges ? says.mergingChart : says.chart}
       curves={curves}
       max={Math.max(LEAST_MAX, greatest(...curves.map(({ points }) => points)))}
-      topLabel={(top) => `${count(top)} ${merges ? behind : says.perSecond}`}
+      topLabel={(top) => (isChecked ? `${count(top)} ${merges ? behind : says.perSecond}` : '')}
     />
   );
   return (
@@ -74,12 +76,12 @@ export function ConsistencyRow({ view }: { readonly view: View }) {
         {text}
       </Figure>
       <div className="live-counts">
-        {!merges && (
+        {isRegister && (
           <Figure view={view} className="live-count" behind={(slice) => markedIds(slice, 'stale')}>
             <Count text={says.staleReads({ n: metrics.staleReads })} />
           </Figure>
         )}
-        {(!merges || metrics.lostWrites > 0) && (
+        {(isRegister || metrics.lostWrites > 0) && (
           <Figure
             view={view}
             className="live-count"

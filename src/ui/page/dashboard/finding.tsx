@@ -29,7 +29,9 @@ export function Finding({ view: { says, scenario, metrics } }: { readonly view: 
   const isLesson = useApp((state) => state.lesson !== null);
   const { answered: answers, closed } = total(metrics.byPlace);
   const otherwise = (): string => {
-    if (lookedAt(scenario).merges) return says.consistency.merging;
+    const { merges, isRegister } = lookedAt(scenario);
+    if (merges) return says.consistency.merging;
+    if (!isRegister) return says.consistency.unchecked;
     if (answers === 0 && closed > 0) return verdict.nobodyAnswered;
     // A lesson has no traffic switch.
     if (answers === 0) return isLesson ? '' : says.consistency.idle;

@@ -50,6 +50,8 @@ export interface Winners {
   /** The lowest figure among those that are available. */
   readonly worstAvailable: Availability | null;
   readonly merges: boolean;
+  /** Whether consistency is checked at all. */
+  readonly isChecked: boolean;
   /** Linearizable, or converged where the data merges. */
   readonly consistent: readonly number[];
   readonly fastest: readonly number[];
@@ -83,12 +85,14 @@ export function winnersOf(says: DashboardMessages, systems: readonly System[]): 
   const measured = medians.filter((p50) => p50 !== null);
   const bestP50 = measured.length === 0 ? null : Math.min(...measured);
   const { sides } = availabilityBars(metrics[0]!);
+  const { merges, isRegister } = lookedAt(first.scenario);
   return {
     // "On both sides" is claimed only once each has been asked.
     sides: figures.every((each) => each.length === sides.length) ? sides.length : 0,
     available,
     worstAvailable: worstFirst[0] ?? null,
-    merges: lookedAt(first.scenario).merges,
+    merges,
+    isChecked: merges || isRegister,
     consistent: positions(
       systems,
       ({ scenario, slice }) => consistencyOf(says, scenario, metricsOf(slice)).grade === 'good',

@@ -1,9 +1,9 @@
-/** What a system came to: its rows, or what a system with a page of its own says in their place. */
-import { ruleNow } from '../../../store/run/main-service.ts';
+/** What a system came to: its rows, and its scoreboard. */
 import type { LaneMessages } from '../../../words/load-lanes.ts';
-import { useApp, useShell } from '../../base/context.ts';
+import { useApp } from '../../base/context.ts';
+import { useRunName } from '../../base/controls.ts';
+import { Scoreboard } from '../scoreboard/scoreboard.tsx';
 import { Rows } from './rows.tsx';
-import { modeName } from './rule-name.tsx';
 import { Working } from './working.tsx';
 
 interface Ending {
@@ -13,10 +13,12 @@ interface Ending {
 }
 
 export function End({ says, named = false }: Ending) {
-  const { words, own } = useShell();
-  const name = modeName(words, useApp(ruleNow));
+  const { name } = useRunName();
   const isOnItsWay = useApp(({ replaying }) => replaying === 'blank');
-  if (isOnItsWay) return <Working name={named && !own ? name : undefined} />;
-  if (own) return <own.lanes.End named={named} />;
-  return <Rows says={says} name={named && <h2>{name}</h2>} />;
+  if (isOnItsWay) return <Working name={named ? name : undefined} />;
+  return (
+    <Rows says={says} name={named && <h2>{name}</h2>}>
+      <Scoreboard of={name} />
+    </Rows>
+  );
 }

@@ -6,15 +6,14 @@ import { personInitial, personName } from '../../../words/names.ts';
 import type { LaneMessages } from '../../../words/load-lanes.ts';
 
 export function Hands({ says }: { readonly says: LaneMessages }) {
-  const { words, own } = useShell();
+  const { words } = useShell();
   const phones = useApp((state) => state.slice.phones);
   const screen = useScreen((state) => state);
   if (phones.length === 0) return null;
   return (
     <section className="lanes-hands" aria-label={says.hands}>
       <b>{says.hands}</b>
-      {own && <own.lanes.Hands />}
-      {(own ? [] : shownPhones(screen, phones)).map(({ client }, index) => {
+      {shownPhones(screen, phones).map(({ client }, index) => {
         const name = personName(words, client);
         const square = phones.findIndex((phone) => phone.client === client) % 2 === 1;
         return (

@@ -1,10 +1,11 @@
 /** Above the systems: the headline of the comparison, else what one does here; and the way back to one. */
 import type { ReactNode } from 'react';
-import { MODES, ruleNow } from '../../../store/run/main-service.ts';
-import { switched } from '../../../store/run/tuning.ts';
+import { optionInForce } from '../../../store/run/choices.ts';
 import type { App } from '../../../store/state/app.ts';
 import type { Differing, LaneMessages } from '../../../words/load-lanes.ts';
 import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
+import { runUnder } from '../../base/compare-rules.ts';
+import { useComparedChoices } from '../../base/controls.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
 import { useEverySystem } from '../../base/systems.ts';
 import { headlineOf, systemNames } from './headline.ts';
@@ -21,22 +22,24 @@ export function Head(props: {
 }) {
   const { says, differ, children } = props;
   const actions = useActions();
-  const { app, own, words } = useShell();
+  const shell = useShell();
+  const { app } = shell;
+  const choices = useComparedChoices();
   const lanes = useApp((state) => state.lanes);
   const told = useScreen((state) => state.told);
   // A clicker steps through the events of the first system.
-  const first = useEverySystem((apps) => systemNames(words, statesOf(apps))[0]);
+  const first = useEverySystem((apps) => systemNames(shell, statesOf(apps))[0]);
   // A difference is due to the mode only if interventions and delays are the same.
-  const comparable = !own && !differ.hands && !differ.seeds;
+  const comparable = !differ.hands && !differ.seeds;
   const headline = useEverySystem((apps) =>
-    comparable ? headlineOf(words, says, statesOf(apps)) : null,
+    comparable ? headlineOf(shell, says, statesOf(apps)) : null,
   );
   const add = () => {
-    const { run, parked, scenario } = app.store.getState();
-    const beside = app.lanes().map(({ store }) => store.getState());
-    const shown = [app.store.getState(), ...beside].map(ruleNow);
-    const mode = MODES.find((each) => !shown.includes(each)) ?? 'tunable';
-    actions.compare([...beside, switched(run, mode, parked, scenario.shown)]);
+    const here = app.store.getState();
+    const beside = statesOf(app.lanes());
+    const shown = [here, ...beside].map((state) => optionInForce(choices, state));
+    const option = choices.options.find((each) => !shown.includes(each)) ?? choices.options.at(-1)!;
+    actions.compare([...beside, runUnder(here, choices, option)]);
   };
   const isHeadline = told === null && headline !== null;
   return (
@@ -46,7 +49,7 @@ export function Head(props: {
         {told === null ? (headline ?? says.means(differ)) : `${first}: ${told}`}
       </p>
       {children}
-      {lanes.length + 1 < MOST && !own && (
+      {lanes.length + 1 < MOST && (
         <button type="button" className="button quiet only-wide" onClick={add}>
           {says.add}
         </button>

@@ -10,13 +10,14 @@ import { askedHost } from '../../told/where.ts';
 import { ticketText } from '../../told/phone-text.ts';
 import { useMoment } from '../../proof/use-moment.ts';
 import { Replaying } from '../../base/replaying.tsx';
-import { useActions, useApp, useScreen, useShell, useWords } from '../../base/context.ts';
+import { useActions, useApp, useScreen, useWords } from '../../base/context.ts';
+import { useRunName } from '../../base/controls.ts';
 import { shownPhones } from '../../base/screen.ts';
 import { shownText } from '../../base/shown-text.ts';
 import { Trouble } from '../trouble/trouble.tsx';
 import { End } from './end.tsx';
 import { RuleChoice } from './rule-choice.tsx';
-import { RuleName, modeDetail, modeName } from './rule-name.tsx';
+import { RuleName, modeDetail } from './rule-name.tsx';
 
 interface Place {
   readonly says: LaneMessages;
@@ -29,7 +30,6 @@ interface Place {
 export function Lane(place: Place) {
   const { says, index, of } = place;
   const blank = useApp(({ replaying }) => replaying === 'blank');
-  const { own } = useShell();
   const shown = useMoment();
   const broke = useApp(({ trouble }) => index > 0 && trouble !== null);
   return (
@@ -49,7 +49,7 @@ export function Lane(place: Place) {
           {broke && <p className="lane-broke">{says.broke}</p>}
         </div>
       </div>
-      {own ? <own.lanes.Phones /> : <Phones />}
+      <Phones />
       <div className="lane-result only-wide">
         <End says={says} />
       </div>
@@ -66,6 +66,7 @@ function Head({ says, index, of, future }: Place) {
   const overrides = overridden(scenario).length > 0;
   const ownNumbers = isTuned(mode) || overrides;
   const numbers = modeDetail(words, scenario, mode);
+  const { name } = useRunName();
   const n = index + 1;
   return (
     <header className="lane-head">
@@ -92,7 +93,7 @@ function Head({ says, index, of, future }: Place) {
         <button
           type="button"
           className="tool"
-          aria-label={says.remove({ n, rule: modeName(words, mode), numbers })}
+          aria-label={says.remove({ n, rule: name, numbers })}
           onClick={actions.giveUp}
         >
           <ToolIcon kind="close" />
@@ -120,7 +121,7 @@ function Phones() {
 function PhoneLine({ phone, square }: { readonly phone: Phone; readonly square: boolean }) {
   const words = useWords();
   const host = useApp(({ scenario }) => (phone.last ? askedHost(scenario, phone.last) : ''));
-  const mode = useApp(ruleNow);
+  const run = useRunName().name;
   const ticket = phone.last && ticketText(words, phone.last, host, phone.shown);
   const { client, balance, shown } = phone;
   const name = personName(words, client);
@@ -133,7 +134,7 @@ function PhoneLine({ phone, square }: { readonly phone: Phone; readonly square: 
       <b>{balance === null ? '—' : shownText(words, shown, balance)}</b>
       {ticket && (
         <output>
-          <span className="sr-only">{`${modeName(words, mode)}, ${name}: `}</span>
+          <span className="sr-only">{`${run}, ${name}: `}</span>
           <Mark kind={ticket.mark} />
           {ticket.head}
         </output>

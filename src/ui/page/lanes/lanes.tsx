@@ -8,6 +8,7 @@ import type { App } from '../../../store/state/app.ts';
 import type { LaneMessages } from '../../../words/load-lanes.ts';
 import { Panels } from '../panels.tsx';
 import { Shell, useApp, useShell } from '../../base/context.ts';
+import { useChoiceKey, useComparedChoices } from '../../base/controls.ts';
 import { End } from './end.tsx';
 import { Head } from './head.tsx';
 import { Hands } from './hands.tsx';
@@ -24,8 +25,10 @@ import './lanes-room.css';
 
 export function Lanes({ says }: { readonly says: LaneMessages }) {
   useBackToOne();
-  const shell = useShell();
-  const { app } = shell;
+  useChoiceKey(useComparedChoices());
+  const outer = useShell();
+  const { app } = outer;
+  const shell = { ...outer, page: app };
   const track = useRef<HTMLDivElement>(null);
   const [inSight, setInSight] = useState(0);
   const [run, lanes, branches] = useApp(
@@ -66,11 +69,7 @@ export function Lanes({ says }: { readonly says: LaneMessages }) {
             </Shell>
           ))}
         </div>
-        <ul
-          className="lanes-ends only-phone"
-          aria-label={says.ends}
-          data-rows={shell.own ? undefined : ''}
-        >
+        <ul className="lanes-ends only-phone" aria-label={says.ends} data-rows="">
           {apps.map((each, i) => (
             <Shell key={i} value={{ ...shell, app: each }}>
               <li>

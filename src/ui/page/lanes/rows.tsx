@@ -30,6 +30,7 @@ export function Rows(props: {
   readonly says: LaneMessages;
   /** Shown where the rows stand away from their map. */
   readonly name?: ReactNode;
+  readonly children?: ReactNode;
 }) {
   const { says, name } = props;
   const scales = use(Scales);
@@ -40,6 +41,7 @@ export function Rows(props: {
       <AvailabilityRows says={says} metrics={metrics} />
       <ConsistencyRows says={says} metrics={metrics} scale={scales.count} />
       <LatencyRows says={says} metrics={metrics} scale={scales.latency} />
+      {props.children}
     </div>
   );
 }
@@ -125,7 +127,8 @@ function ConsistencyRows({ says, metrics, scale }: Part & { readonly scale: numb
   const { consistency } = says.rows;
   const { grade, text } = consistencyOf(says.rows, scenario, metrics);
   // Data that merges is not meant to be linearizable: only what it loses counts against it.
-  const anomalies = lookedAt(scenario).merges ? (['lostWrites'] as const) : ANOMALIES;
+  const { merges, isRegister } = lookedAt(scenario);
+  const anomalies = isRegister ? ANOMALIES : merges ? (['lostWrites'] as const) : [];
   // The dashboard's text is then the number of violations, which is the next row here.
   const said = metrics.violations > 0 ? consistency.notLinearizable : text;
   const verdict = (

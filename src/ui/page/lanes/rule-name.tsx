@@ -4,8 +4,7 @@ import { levelsOf } from '../../../store/run/groups.ts';
 import { isVoted, ruleNow } from '../../../store/run/main-service.ts';
 import type { Messages } from '../../../words/en.ts';
 import { useApp, useShell } from '../../base/context.ts';
-
-export const modeName = (words: Messages, mode: Mode): string => words.rules[mode].term;
+import { useRunName } from '../../base/controls.ts';
 
 /** "Raft", or "N 5, R 3, W 3"; levels that count by region need their words. */
 export function modeDetail(words: Messages, scenario: Scenario, mode: Mode): string {
@@ -17,13 +16,13 @@ export function modeDetail(words: Messages, scenario: Scenario, mode: Mode): str
 }
 
 export function RuleName() {
-  const { words, own } = useShell();
+  const { words } = useShell();
+  const { name, detail } = useRunName();
   const mode = useApp(ruleNow);
   const scenario = useApp((state) => state.scenario);
-  if (own) return <own.lanes.Name />;
   return (
     <b className="lane-name">
-      <strong>{modeName(words, mode)}</strong> <small>{modeDetail(words, scenario, mode)}</small>
+      <strong>{name}</strong> <small>{detail ?? modeDetail(words, scenario, mode)}</small>
     </b>
   );
 }

@@ -17,7 +17,7 @@ export function Turns({ apps, ...turning }: Turning & { readonly apps: readonly 
   return (
     <div className="lanes-turns only-phone">
       {apps.map((each, index) => (
-        <Shell key={index} value={{ ...shell, app: each }}>
+        <Shell key={index} value={{ ...shell, app: each, page: shell.app }}>
           <Turn {...turning} index={index} of={apps.length} />
         </Shell>
       ))}

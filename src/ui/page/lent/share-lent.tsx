@@ -23,7 +23,7 @@ export async function withWords(language: WordsLanguage): Promise<ComponentType>
 }
 
 function Lent() {
-  const { app, words } = useShell();
+  const { app, words, system } = useShell();
   const says = useLate(loadShare)?.lent;
   const title = useApp((state) => state.title);
   const locked = useApp((state) => state.lock === 'play');
@@ -59,7 +59,11 @@ function Lent() {
               <span className="lent-watch">{says.watch}</span>
               {/* A frame in somebody's page has room for one map, and a line for two ways on. */}
               {!comparing && !embedded && (
-                <button type="button" className="link" onClick={() => compareRules(app)}>
+                <button
+                  type="button"
+                  className="link"
+                  onClick={() => compareRules(app, system?.record)}
+                >
                   {says.compare}
                 </button>
               )}

@@ -6,7 +6,7 @@ import { sights } from '../../../store/run/looked.ts';
 import { ASKED_FOR, hasNumbers, isTuned, MODES, ruleNow } from '../../../store/run/main-service.ts';
 import type { State } from '../../../store/state/state.ts';
 import { upperFirst } from '../../../words/kept/record.ts';
-import { useActions, useApp, useWords } from '../../base/context.ts';
+import { useActions, useApp, useShell, useWords } from '../../base/context.ts';
 import { useLate } from '../../base/late.ts';
 import type { Load } from '../../base/late.ts';
 import { levelsInForce } from '../../told/caption-text.ts';
@@ -15,16 +15,30 @@ import './mode.css';
 const loadSight: Load<ComponentType> = async () => (await import('./sight.tsx')).Sight;
 export const loadQuorums: Load<ComponentType> = async () => (await import('./quorums.tsx')).Quorums;
 
+const loadChoiceRow = async () => (await import('./choice-row.tsx')).ChoiceRow;
+
+/** A system has a choice row of its own making; any other run has the three modes. */
 export function ModeRow() {
   const opening = useApp((state) => state.beat !== null);
-  const tuned = useApp((state) => isTuned(ruleNow(state)));
-  const Quorums = useLate(tuned ? loadQuorums : null);
+  const record = useShell().system?.record;
+  const ChoiceRow = useLate(record ? loadChoiceRow : null);
+  if (record && ChoiceRow) return createElement(ChoiceRow, { record });
   return (
     <div className="mode">
       {!opening && <Beside />}
       <Toggle modes={opening ? MODES.slice(0, 2) : MODES} />
-      {tuned ? <div className="quorums">{Quorums && createElement(Quorums)}</div> : <Overridden />}
+      <ModeNumbers />
     </div>
+  );
+}
+
+export function ModeNumbers() {
+  const tuned = useApp((state) => isTuned(ruleNow(state)));
+  const Quorums = useLate(tuned ? loadQuorums : null);
+  return tuned ? (
+    <div className="quorums">{Quorums && createElement(Quorums)}</div>
+  ) : (
+    <Overridden />
   );
 }
 
@@ -49,23 +63,35 @@ function isReplayed({ changes, run }: State): boolean {
 /** Which data the mode is for, where there are several kinds; what choosing did; the ways on. */
 function Beside() {
   const { rule, free } = useWords();
-  const { openPanel } = useActions();
   const several = useApp(({ scenario }) => sights(scenario).length > 1);
   const Sight = useLate(several ? loadSight : null);
   const replayed = useApp(isReplayed);
-  const isPartitioned = useApp(({ slice }) => slice.groups.length > 1);
   return (
     <div className="mode-beside" data-several={several || undefined}>
       {several ? Sight && createElement(Sight) : <p>{replayed ? free.replaying : rule.askShort}</p>}
+      <ModeLinks />
+    </div>
+  );
+}
+
+/** `brief`: there is room for one link only. */
+export function ModeLinks({ brief = false }: { readonly brief?: boolean }) {
+  const { rule } = useWords();
+  const { openPanel } = useActions();
+  const isPartitioned = useApp(({ slice }) => slice.groups.length > 1);
+  return (
+    <>
       {isPartitioned && (
         <button type="button" className="link only-wide" onClick={() => openPanel('switch')}>
           {rule.switchNow}
         </button>
       )}
-      <button type="button" className="link only-wide" onClick={() => openPanel('cap')}>
-        {rule.whatIsCap}
-      </button>
-    </div>
+      {!(brief && isPartitioned) && (
+        <button type="button" className="link only-wide" onClick={() => openPanel('cap')}>
+          {rule.whatIsCap}
+        </button>
+      )}
+    </>
   );
 }
 

@@ -6,7 +6,7 @@ import { personName } from '../../../words/names.ts';
 import { useShell } from '../../base/context.ts';
 import { useSpeech } from '../../base/payments.ts';
 import { ownerOf } from '../../told/payment-text.ts';
-import { takeKeys } from './keys.ts';
+import { takeKeys } from '../../base/keys.ts';
 
 const USUAL = 300;
 /** The last is more than the built-in accounts have. */

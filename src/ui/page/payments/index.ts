@@ -6,10 +6,7 @@ import { loadPayments } from '../../../words/load-payments.ts';
 import { namesBy } from '../../../words/payments/names.ts';
 import { fetchLate } from '../../base/late.ts';
 import type { OwnPage } from '../../base/own-page.ts';
-import { Books } from './books.tsx';
 import { captionOf } from './caption.ts';
-import { FlowChoice } from './flow-choice.tsx';
-import { LANES } from './lanes.tsx';
 import { labelOf, mapOf } from './map.ts';
 import { PayingPhone } from './phone.tsx';
 import './flow-choice.css';
@@ -27,15 +24,10 @@ export async function paymentsPage(own: Messages, language: WordsLanguage): Prom
   });
   return {
     words,
-    Rule: FlowChoice,
     Phones: PayingPhone,
-    Verdict: Books,
-    // No order of the switch's answers is judged: the evidence is the books.
-    panel: ({ panel }) => (panel === 'why' ? 'payments' : null),
     caption: ({ scenario, slice }, cards) => captionOf({ words, says, scenario }, slice, cards),
     map: (model, { scenario, slice }, short) =>
       mapOf({ words, says, scenario }, model, slice, short),
     label: (flight, { scenario, slice }) => labelOf({ words, says, scenario }, flight, slice),
-    lanes: LANES,
   };
 }

@@ -42,6 +42,32 @@ export const text = {
     'The replicas converge, but an invariant such as “no seat is sold twice” can still break. Of 90 seats {seats-sold} are sold.',
 
   // Controls: choices, sliders, views and readings.
+  'choice.ap.gloss': 'CRDT: merge',
+  'choice.later-wins': 'LWW',
+  'choice.later-wins.gloss': 'last write wins',
+  'choice.shared-out': 'Escrow',
+  'choice.shared-out.gloss': 'city shares',
+  'choice.decided-by-hand': 'Siblings',
+  'choice.decided-by-hand.gloss': 'keep all versions',
+  'view.likes.likes': 'Likes',
+  'view.seats.seats': 'Seats',
+  'view.shared.list': 'Shopping list',
+  'view.shared.page': 'Page',
+  'reading.likes-accepted': 'Likes accepted',
+  'reading.likes-missing': 'Missing in a city',
+  'reading.likes-missing.gloss':
+    'Accepted likes, less the count of the city that has fewest. A CRDT catches up after the repair; last write wins never does.',
+  'reading.likes-refused': 'Likes refused',
+  'reading.tickets-sold': 'Seats sold',
+  'reading.seats-in-stock': 'Seats left',
+  'reading.seats-in-stock.gloss':
+    'What all replicas hold together. Below zero, seats were sold more than once.',
+  'reading.buyers-refused': 'Not answered',
+  'reading.list-edits': 'Edits accepted',
+  'reading.list-siblings': 'Versions in Mumbai',
+  'reading.list-refused': 'Edits refused',
+  'reading.page-edits': 'Edits accepted',
+  'reading.page-refused': 'Edits refused',
 
   // Map: places, people, services, stages and calls.
 

@@ -40,6 +40,32 @@ export const text = {
     'Replicas converge toh karte hain, par “koi seat do baar na bike” jaisa invariant toot sakta hai. 90 seats mein se {seats-sold} biki.',
 
   // Controls: choices, sliders, views and readings.
+  'choice.ap.gloss': 'CRDT: merge',
+  'choice.later-wins': 'LWW',
+  'choice.later-wins.gloss': 'last write wins',
+  'choice.shared-out': 'Escrow',
+  'choice.shared-out.gloss': 'apna hissa',
+  'choice.decided-by-hand': 'Siblings',
+  'choice.decided-by-hand.gloss': 'sab versions rakho',
+  'view.likes.likes': 'Likes',
+  'view.seats.seats': 'Seats',
+  'view.shared.list': 'Shopping list',
+  'view.shared.page': 'Page',
+  'reading.likes-accepted': 'Likes mile',
+  'reading.likes-missing': 'Ek sheher mein kam',
+  'reading.likes-missing.gloss':
+    'Mile hue likes mein se us sheher ki ginti ghatayi, jiske paas sabse kam hain. CRDT repair ke baad barabar ho jaata hai; last write wins kabhi nahi.',
+  'reading.likes-refused': 'Likes mana',
+  'reading.tickets-sold': 'Seats biki',
+  'reading.seats-in-stock': 'Seats bachi',
+  'reading.seats-in-stock.gloss':
+    'Sab replicas ko milakar ginti. Agar minus mein hai, toh seats ek se zyada baar biki hain.',
+  'reading.buyers-refused': 'Jawab nahi mila',
+  'reading.list-edits': 'Edits hue',
+  'reading.list-siblings': 'Mumbai mein versions',
+  'reading.list-refused': 'Edits mana',
+  'reading.page-edits': 'Edits hue',
+  'reading.page-refused': 'Edits mana',
 
   // Map: places, people, services, stages and calls.
 

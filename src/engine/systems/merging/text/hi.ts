@@ -40,6 +40,32 @@ export const text = {
     'Replica converge तो करते हैं, पर “कोई सीट दो बार न बिके” जैसा invariant टूट सकता है। 90 सीटों में से {seats-sold} बिकीं।',
 
   // Controls: choices, sliders, views and readings.
+  'choice.ap.gloss': 'CRDT: मर्ज',
+  'choice.later-wins': 'LWW',
+  'choice.later-wins.gloss': 'last write wins',
+  'choice.shared-out': 'Escrow',
+  'choice.shared-out.gloss': 'अपना हिस्सा',
+  'choice.decided-by-hand': 'Siblings',
+  'choice.decided-by-hand.gloss': 'सब वर्ज़न रखो',
+  'view.likes.likes': 'लाइक',
+  'view.seats.seats': 'सीटें',
+  'view.shared.list': 'ख़रीदारी',
+  'view.shared.page': 'पेज',
+  'reading.likes-accepted': 'लाइक मिले',
+  'reading.likes-missing': 'एक शहर में कम',
+  'reading.likes-missing.gloss':
+    'मिले हुए लाइक में से उस शहर की गिनती घटाई, जिसके पास सबसे कम हैं। CRDT केबल जुड़ने के बाद बराबर हो जाता है; last write wins कभी नहीं।',
+  'reading.likes-refused': 'लाइक मना',
+  'reading.tickets-sold': 'सीटें बिकीं',
+  'reading.seats-in-stock': 'सीटें बचीं',
+  'reading.seats-in-stock.gloss':
+    'सब replica को मिलाकर गिनती। अगर माइनस में है, तो सीटें एक से ज़्यादा बार बिकी हैं।',
+  'reading.buyers-refused': 'जवाब नहीं मिला',
+  'reading.list-edits': 'बदलाव हुए',
+  'reading.list-siblings': 'मुंबई में वर्ज़न',
+  'reading.list-refused': 'बदलाव मना',
+  'reading.page-edits': 'बदलाव हुए',
+  'reading.page-refused': 'बदलाव मना',
 
   // Map: places, people, services, stages and calls.
 

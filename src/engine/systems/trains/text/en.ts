@@ -41,6 +41,20 @@ export const text = {
     'No: the replicas are up, but cannot reach each other. Partitioned so far: {partition-time}.',
 
   // Controls: choices, sliders, views and readings.
+  'choice.say-how-old': 'Bounded',
+  'choice.say-how-old.gloss': 'stale up to 10 s',
+  'view.boards.expected': 'Next train',
+  'view.boards.platform': 'Platform',
+  'reading.blank-boards': 'Reads refused',
+  'reading.blank-boards.gloss': 'A passenger looked at a board, and got no answer.',
+  'reading.stale-reads': 'Stale reads',
+  'reading.stale-reads.gloss': 'A board showed an old value after a newer one was confirmed.',
+  'reading.worst-staleness': 'Longest stale',
+  'reading.worst-staleness.gloss':
+    'The longest time for which a value had been stale when somebody read it.',
+  'reading.lost-announcements': 'Lost writes',
+  'reading.lost-announcements.gloss':
+    'An announcement was confirmed, and then overwritten by one that did not know of it.',
 
   // Map: places, people, services, stages and calls.
 

@@ -42,6 +42,19 @@ export const text = {
     'Nahi: replicas chalu hain, par ek-doosre tak pahunch nahi paate. Ab tak partition: {partition-time}.',
 
   // Controls: choices, sliders, views and readings.
+  'choice.say-how-old': 'Bounded',
+  'choice.say-how-old.gloss': '10 s tak stale',
+  'view.boards.expected': 'Agli train',
+  'view.boards.platform': 'Platform',
+  'reading.blank-boards': 'Reads mana',
+  'reading.blank-boards.gloss': 'Yatri ne board dekha, par jawab nahi mila.',
+  'reading.stale-reads': 'Stale reads',
+  'reading.stale-reads.gloss': 'Nayi value confirm hone ke baad bhi board ne purani dikhayi.',
+  'reading.worst-staleness': 'Sabse purana',
+  'reading.worst-staleness.gloss': 'Padhte waqt koi value zyada se zyada kitni der se stale thi.',
+  'reading.lost-announcements': 'Lost writes',
+  'reading.lost-announcements.gloss':
+    'Announcement confirm hui, phir use aisi announcement ne mita diya jise uska pata nahi tha.',
 
   // Map: places, people, services, stages and calls.
 

@@ -39,6 +39,19 @@ export const text = {
   'measured.3': 'नहीं: replica चालू हैं, पर एक-दूसरे तक पहुँच नहीं पाते। अब तक partition: {partition-time}।',
 
   // Controls: choices, sliders, views and readings.
+  'choice.say-how-old': 'Bounded',
+  'choice.say-how-old.gloss': '10 s तक stale',
+  'view.boards.expected': 'अगली ट्रेन',
+  'view.boards.platform': 'प्लेटफ़ॉर्म',
+  'reading.blank-boards': 'Read मना',
+  'reading.blank-boards.gloss': 'यात्री ने बोर्ड देखा, पर जवाब नहीं मिला।',
+  'reading.stale-reads': 'Stale read',
+  'reading.stale-reads.gloss': 'नई वैल्यू पक्की होने के बाद भी बोर्ड ने पुरानी दिखाई।',
+  'reading.worst-staleness': 'सबसे पुराना',
+  'reading.worst-staleness.gloss': 'पढ़ते समय कोई वैल्यू ज़्यादा से ज़्यादा कितनी देर से stale थी।',
+  'reading.lost-announcements': 'Lost write',
+  'reading.lost-announcements.gloss':
+    'घोषणा पक्की हुई, फिर उसे ऐसी घोषणा ने मिटा दिया जिसे उसका पता नहीं था।',
 
   // Map: places, people, services, stages and calls.
 

@@ -37,6 +37,54 @@ export const text = {
     'Latency, p50: {payment-median}. Jawab mila: {payment-availability}. Switch ki capacity hamari setting hai.',
 
   // Controls: choices, sliders, views and readings.
+  choices: 'Agar bank timeout ho',
+  'choice.default': 'Retry',
+  'choice.default.gloss': 'UPI ki tarah',
+  'choice.saga': 'Saga',
+  'choice.saga.gloss': 'compensate',
+  'choice.two-phase': '2PC',
+  'choice.two-phase.gloss': 'pehle prepare',
+  'choice.hasty': 'Refund',
+  'choice.hasty.gloss': 'injected bug',
+  'slider.checks': 'Pending phone status kab poochta hai',
+  'slider.checks.rule': '90 s baad',
+  'slider.checks.rule.gloss':
+    'Zyada se zyada teen baar, jaisa UPI ke liye bataya gaya hai; 180 aur 360 s hamari choice hain.',
+  'slider.checks.growing': 'Exponential backoff',
+  'slider.checks.growing.gloss': '1, 2, 4, 8 … s baad.',
+  'slider.checks.storm': 'Retry storm',
+  'slider.checks.storm.gloss': 'Har second do baar.',
+  'slider.breaker': 'Circuit breaker',
+  'slider.breaker.off': 'Bina circuit breaker',
+  'slider.breaker.on': 'Circuit breaker ke saath',
+  'slider.breaker.on.gloss':
+    'Lagataar 5 timeout par open hota hai, aur us bank ke naye payments mana karta hai; chalu payments ki calls jaati rehti hain. Aakhri timeout ke 5 s baad half-open: ek trial jaata hai. Jawab aate hi closed.',
+  'slider.slow': 'Bengaluru ka bank',
+  'slider.slow.off': 'Tez bank',
+  'slider.slow.on': 'Slow bank',
+  'slider.slow.on.gloss': 'Har second 5 entries.',
+  'slider.limit': 'Rate limit',
+  'slider.limit.off': 'Bina rate limit',
+  'slider.limit.on': 'Rate limit ke saath',
+  'slider.limit.on.gloss': 'Switch Bengaluru ke bank ke har second 4 hi payments leta hai.',
+  'reading.rupees-created': 'Hawa se bane',
+  'reading.rupees-created.gloss':
+    'Accounts ke aur raaste ke rupayon mein se shuru ke rupaye ghataye. Jab tak kisi bank ka leader nahi hai, uska ledger nahi dikh sakta.',
+  'reading.on-accounts': 'Accounts mein',
+  'reading.in-transit': 'Raaste mein',
+  'reading.credit-spent': 'Kharch, phir cancel',
+  'reading.credit-spent.gloss':
+    'Saga mein isolation nahi hota: paane wala aisa credit kharch kar sakta hai jo baad mein cancel ho jaye.',
+  'reading.pending-now': 'Abhi Pending',
+  'reading.pending-now.gloss':
+    'Pending ka matlab: nateeja abhi pata nahi. Timeout se yeh pata nahi chalta ki request khoyi, ya sirf uska jawab.',
+  'reading.ever-pending': 'Pending hue',
+  'reading.pending-then-paid': 'Pending, phir Paid',
+  'reading.pending-then-reversed': 'Pending, phir reverse hue ya paise kate hi nahi',
+  'reading.refused-by-breaker': 'Circuit breaker ne mana kiya',
+  'reading.other-banks-answered': 'Baakiyon ko jawab',
+  'reading.other-banks-answered.gloss':
+    'Partition shuru hone ke baad Mumbai aur Delhi ke banks ke beech ke payments. Inhein Bengaluru ke bank ki zaroorat nahi.',
 
   // Map: places, people, services, stages and calls.
   'service.switch': 'Switch',

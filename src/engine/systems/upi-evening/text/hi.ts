@@ -34,6 +34,54 @@ export const text = {
     'Latency, p50: {payment-median}। जवाब मिला: {payment-availability}। स्विच की क्षमता हमारी सेटिंग है।',
 
   // Controls: choices, sliders, views and readings.
+  choices: 'अगर बैंक timeout हो',
+  'choice.default': 'Retry',
+  'choice.default.gloss': 'UPI की तरह',
+  'choice.saga': 'Saga',
+  'choice.saga.gloss': 'compensate',
+  'choice.two-phase': '2PC',
+  'choice.two-phase.gloss': 'पहले prepare',
+  'choice.hasty': 'रिफ़ंड',
+  'choice.hasty.gloss': 'injected bug',
+  'slider.checks': 'पेंडिंग फ़ोन स्टेटस कब पूछता है',
+  'slider.checks.rule': '90 सेकंड बाद',
+  'slider.checks.rule.gloss':
+    'ज़्यादा से ज़्यादा तीन बार, जैसा UPI के लिए बताया गया है; 180 और 360 सेकंड हमने चुने हैं।',
+  'slider.checks.growing': 'Exponential backoff',
+  'slider.checks.growing.gloss': '1, 2, 4, 8 … सेकंड बाद।',
+  'slider.checks.storm': 'Retry storm',
+  'slider.checks.storm.gloss': 'हर सेकंड दो बार।',
+  'slider.breaker': 'Circuit breaker',
+  'slider.breaker.off': 'बिना circuit breaker',
+  'slider.breaker.on': 'Circuit breaker के साथ',
+  'slider.breaker.on.gloss':
+    'लगातार 5 timeout पर open होता है, और उस बैंक के नए पेमेंट मना करता है; चालू पेमेंट की कॉल जाती रहती हैं। आख़िरी timeout के 5 सेकंड बाद half-open: एक ट्रायल जाता है। जवाब आते ही closed।',
+  'slider.slow': 'बेंगलुरु का बैंक',
+  'slider.slow.off': 'तेज़ बैंक',
+  'slider.slow.on': 'धीमा बैंक',
+  'slider.slow.on.gloss': 'हर सेकंड 5 एंट्री।',
+  'slider.limit': 'Rate limit',
+  'slider.limit.off': 'बिना rate limit',
+  'slider.limit.on': 'Rate limit के साथ',
+  'slider.limit.on.gloss': 'स्विच बेंगलुरु के बैंक के हर सेकंड 4 ही पेमेंट लेता है।',
+  'reading.rupees-created': 'हवा से बने',
+  'reading.rupees-created.gloss':
+    'खातों के और रास्ते के रुपयों में से शुरू के रुपये घटाए। जब तक किसी बैंक का leader नहीं है, उसका ledger नहीं दिख सकता।',
+  'reading.on-accounts': 'खातों में',
+  'reading.in-transit': 'रास्ते में',
+  'reading.credit-spent': 'ख़र्च, फिर रद्द',
+  'reading.credit-spent.gloss':
+    'Saga में isolation नहीं होता: पाने वाला ऐसा क्रेडिट ख़र्च कर सकता है जो बाद में रद्द हो जाए।',
+  'reading.pending-now': 'अभी पेंडिंग',
+  'reading.pending-now.gloss':
+    'पेंडिंग का मतलब: नतीजा अभी पता नहीं। Timeout से यह पता नहीं चलता कि रिक्वेस्ट खोई, या सिर्फ़ उसका जवाब।',
+  'reading.ever-pending': 'पेंडिंग हुए',
+  'reading.pending-then-paid': 'पेंडिंग, फिर हो गए',
+  'reading.pending-then-reversed': 'पेंडिंग, फिर लौट आए या पैसे कटे ही नहीं',
+  'reading.refused-by-breaker': 'Circuit breaker ने मना किया',
+  'reading.other-banks-answered': 'बाक़ियों को जवाब',
+  'reading.other-banks-answered.gloss':
+    'Partition शुरू होने के बाद मुंबई और दिल्ली के बैंकों के बीच के पेमेंट। इन्हें बेंगलुरु के बैंक की ज़रूरत नहीं।',
 
   // Map: places, people, services, stages and calls.
   'service.switch': 'स्विच',

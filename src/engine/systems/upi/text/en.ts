@@ -41,6 +41,51 @@ export const text = {
     'UPI debits, then credits, and reverses on failure; 2PC is here to compare. In this model a Raft majority confirms each step: our choice, not a fact about UPI.',
 
   // Controls: choices, sliders, views and readings.
+  choices: 'If a bank times out',
+  'choice.default': 'Retry',
+  'choice.default.gloss': 'as UPI does',
+  'choice.saga': 'Saga',
+  'choice.saga.gloss': 'compensate',
+  'choice.two-phase': '2PC',
+  'choice.two-phase.gloss': 'prepare first',
+  'choice.hasty': 'Refund',
+  'choice.hasty.gloss': 'injected bug',
+  'slider.checks': 'A Pending phone checks the status',
+  'slider.checks.rule': 'After 90 s',
+  'slider.checks.rule.gloss':
+    'Three times at most, as reported for UPI; 180 and 360 s are our choice.',
+  'slider.checks.growing': 'Exponential backoff',
+  'slider.checks.growing.gloss': 'After 1, 2, 4, 8 … s.',
+  'slider.checks.storm': 'Retry storm',
+  'slider.checks.storm.gloss': 'Twice a second.',
+  'slider.breaker': 'Circuit breaker',
+  'slider.breaker.off': 'No circuit breaker',
+  'slider.breaker.on': 'With circuit breaker',
+  'slider.breaker.on.gloss':
+    'Opens after 5 timeouts in a row, and refuses new payments for that bank; those under way still call it. Half-open 5 s after the last timeout: one trial. An answer closes it.',
+  'slider.slow': 'The Bengaluru bank',
+  'slider.slow.off': 'Fast bank',
+  'slider.slow.on': 'Slow bank',
+  'slider.slow.on.gloss': '5 postings a second.',
+  'slider.limit': 'Rate limit',
+  'slider.limit.off': 'No rate limit',
+  'slider.limit.on': 'With rate limit',
+  'slider.limit.on.gloss': 'The switch lets in 4 payments a second for the Bengaluru bank.',
+  'reading.rupees-created': 'Rupees created',
+  'reading.rupees-created.gloss':
+    'Rupees on accounts and in transit, less those at the start. While a bank has no leader, its ledger cannot be read.',
+  'reading.on-accounts': 'On accounts',
+  'reading.in-transit': 'In transit',
+  'reading.credit-spent': 'Spent, then undone',
+  'reading.credit-spent.gloss':
+    'A saga has no isolation: a payee can spend a credit that is then cancelled.',
+  'reading.pending-now': 'Pending now',
+  'reading.pending-now.gloss':
+    'Pending means that the outcome is unknown. A timeout does not say whether the request was lost, or only the reply.',
+  'reading.ever-pending': 'Were Pending',
+  'reading.pending-then-paid': 'Pending, then paid',
+  'reading.pending-then-reversed': 'Pending, then reversed or never debited',
+  'reading.refused-by-breaker': 'Refused by a circuit breaker',
 
   // Map: places, people, services, stages and calls.
   'service.switch': 'Switch',

@@ -1,5 +1,5 @@
 import type { StoreApi } from 'zustand/vanilla';
-import type { Screen } from '../../base/screen.ts';
+import type { Screen } from './screen.ts';
 
 /** Gives single keys another meaning; returns the undo. */
 export function takeKeys(screen: StoreApi<Screen>, taken: Screen['keys']): () => void {

@@ -1,0 +1,156 @@
+/** The cases behind a reading: operations or accounts, each with an amount, as plain data of bounded size. */
+import { fieldsOf } from '../data/record.ts';
+import type { OperationRecord } from '../history/history.ts';
+import { answered } from '../measure/availability.ts';
+import type { Key, Micros, Outcome } from '../model.ts';
+import { amountOf } from '../scenario/bill.ts';
+import { moneyIn, openIn } from '../scenario/money.ts';
+import type { Simulation } from '../scenario/simulation.ts';
+import { evaluate, isOfOtherRun, measurementsIn } from './evaluate.ts';
+import { CONFLICTS, discrepancies, storedAt, sum } from './measures.ts';
+import { operationsOf } from './select.ts';
+import type { DiscrepancyFilter, Reading } from './types.ts';
+
+/** Of each kind, and operations of one case. */
+export const CASES_MAX = 50;
+
+export interface CaseOperation {
+  readonly id: number;
+  readonly client: string;
+  readonly site: string;
+  readonly at: Micros;
+  readonly isRead: boolean;
+  readonly outcome: Outcome | null;
+  /** What it asked to pay; 0 if it is no payment. */
+  readonly amount: number;
+}
+
+export interface Case {
+  readonly service: string;
+  readonly key: Key;
+  /** None for an account that is a case by its balance. */
+  readonly operations: readonly CaseOperation[];
+  readonly amount: number;
+  /** Of an overdraft: the balance before its payments. */
+  readonly before?: number | undefined;
+  /** Of a late payment. */
+  readonly postedAt?: Micros | undefined;
+}
+
+export interface CaseGroup {
+  readonly kind: NonNullable<DiscrepancyFilter['kind']> | 'unanswered' | null;
+  /** These two are of all its cases, listed or not. */
+  readonly count: number;
+  readonly amount: number;
+  /** The user's own first, then the earliest. */
+  readonly listed: readonly Case[];
+}
+
+interface Found extends Omit<Case, 'operations'> {
+  readonly kind: CaseGroup['kind'];
+  readonly operations: readonly OperationRecord[];
+}
+
+function paidBy(one: OperationRecord): number {
+  const payment = one.op.f === 'update' ? fieldsOf(one.op.change, 'pay-to') : null;
+  return payment ? Number(payment['amount']) : amountOf(one);
+}
+
+const ofOperation = (one: OperationRecord, kind: Found['kind'] = null): Found => ({
+  kind,
+  service: one.service,
+  key: one.op.key,
+  operations: [one],
+  amount: paidBy(one),
+});
+
+const ofAccount = (service: string, key: Key, amount: number): Found => ({
+  kind: null,
+  service,
+  key,
+  operations: [],
+  amount,
+});
+
+/** Payments that were credited without a debit, or have ended with a debit and no credit. */
+function unbalanced(run: Simulation): Found[] {
+  const money = moneyIn(run);
+  const open = new Set(openIn(run).map(({ id }) => id));
+  return run.history.flatMap((one) => {
+    const { taken = false, given = false } = money?.posted(one.id) ?? {};
+    if (taken === given || (taken && open.has(one.id))) return [];
+    return [{ ...ofOperation(one), amount: given ? paidBy(one) : -paidBy(one) }];
+  });
+}
+
+const DISCREPANCIES = Object.keys(CONFLICTS) as (keyof typeof CONFLICTS)[];
+
+function find(reading: Reading, run: Simulation): Found[] {
+  const record = (id: number): OperationRecord => run.operation(id)!;
+  // Its operations are not in this run's history.
+  if (measurementsIn(reading).some(isOfOtherRun)) return [];
+  const measured = 'op' in reading ? undefined : reading;
+  switch (measured?.measure) {
+    case 'discrepancies':
+    case 'discrepancyAmount':
+      return discrepancies(run, measured).found.map((one) => ({
+        kind: DISCREPANCIES.find((kind) => CONFLICTS[kind] === one.kind)!,
+        service: record(one.payments[0]?.id ?? -1)?.service ?? '',
+        key: one.key,
+        operations: one.payments.map(({ id }) => record(id)),
+        amount: one.rupees,
+        before: one.from,
+        postedAt: one.paidAt,
+      }));
+    case 'availability':
+      return operationsOf(run, measured)
+        .filter((one) => one.outcome !== null && !answered(one))
+        .map((one) => ofOperation(one, 'unanswered'));
+    case 'stored':
+      return (
+        storedAt(run, measured)?.map((one) => ofAccount(one.service, one.key, one.value)) ?? []
+      );
+    case 'moneyCreated':
+      return unbalanced(run);
+    case 'moneyInTransit': {
+      const money = moneyIn(run);
+      return openIn(run)
+        .filter(({ id }) => money?.posted(id).taken === true && !money.posted(id).given)
+        .map(({ id }) => ofOperation(record(id)));
+    }
+    case 'cancelledCreditSpent':
+      return (moneyIn(run)?.spentCredits ?? []).map(({ account, rupees }) =>
+        ofAccount(account.split(':')[0]!, account, rupees),
+      );
+    default:
+      // What a stored number lacks is known as a count, not operation by operation.
+      if (measurementsIn(reading).some(({ measure }) => measure === 'stored')) return [];
+      return evaluate(reading, run).operations.map((id) => ofOperation(record(id)));
+  }
+}
+
+/** Changes nothing in the simulation. */
+export function casesOf(reading: Reading, run: Simulation): CaseGroup[] {
+  const { clients, sites } = run.scenario;
+  const described = (one: OperationRecord): CaseOperation => ({
+    id: one.id,
+    client: clients[one.client]!.id,
+    site: sites[one.place]!.id,
+    at: one.invokedAt,
+    isRead: one.op.f === 'read',
+    outcome: one.outcome,
+    amount: paidBy(one),
+  });
+  const isOwn = ({ operations }: Found): boolean => operations.some(({ byHand }) => byHand);
+  const found = find(reading, run);
+  return [...new Set(found.map(({ kind }) => kind))].map((kind) => {
+    const all = found.filter((one) => one.kind === kind);
+    const listed = [...all.filter(isOwn), ...all.filter((one) => !isOwn(one))]
+      .slice(0, CASES_MAX)
+      .map(({ kind: _, operations, ...rest }) => ({
+        ...rest,
+        operations: operations.slice(0, CASES_MAX).map(described),
+      }));
+    return { kind, count: all.length, amount: sum(all.map(({ amount }) => amount)), listed };
+  });
+}

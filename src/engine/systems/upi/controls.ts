@@ -1,0 +1,63 @@
+import type { Readings } from '../../reading/types.ts';
+import { DEFAULT_CHOICE, mustBeZero } from '../controls.ts';
+import type { Controls, Slider } from '../controls.ts';
+import { CHECKS, upi } from './scenario.ts';
+
+const payments = { measure: 'requests', operation: 'write', unit: 'count' } as const;
+const timedOut = { ...payments, outcome: 'unknown' } as const;
+
+export const SCOREBOARD_READINGS: Readings = {
+  'rupees-created': { measure: 'moneyCreated', unit: 'rupees' },
+  'on-accounts': { measure: 'stored', service: 'bank-*', unit: 'rupees' },
+  'in-transit': { measure: 'moneyInTransit', unit: 'rupees' },
+  'credit-spent': { measure: 'cancelledCreditSpent', unit: 'rupees' },
+  'pending-now': { measure: 'pending', unit: 'count' },
+  // An assumed cost of one call to customer care.
+  'ever-pending': { ...timedOut, price: 20 },
+  'pending-then-paid': { ...timedOut, stage: 'paid' },
+  'pending-then-reversed': { ...timedOut, stage: ['returned', 'refused', 'dropped'] },
+  'refused-by-breaker': { ...payments, reason: 'breaker-open' },
+};
+
+const { breaker, 'slow-bank': slow, 'slow-bank-limit': slowAndLimit } = upi.strategies!;
+const toggle = (id: string, settings: Slider['steps'][number]['settings']): Slider => ({
+  id,
+  steps: [
+    { id: 'off', settings: [] },
+    { id: 'on', settings },
+  ],
+});
+
+const sliders: Slider[] = [
+  {
+    id: 'checks',
+    steps: Object.entries(CHECKS).map(([id, checks]) => ({
+      id,
+      settings: Object.entries(checks).map(([name, value]) => ({
+        path: `services.switch.checks.${name}`,
+        value,
+      })),
+    })),
+  },
+  toggle('breaker', breaker!),
+  toggle('slow', slow!),
+  toggle('limit', slowAndLimit!.slice(slow!.length)),
+];
+
+export const PENDING_ROWS = [
+  { reading: 'pending-now' },
+  {
+    reading: 'ever-pending',
+    related: ['pending-then-paid', 'pending-then-reversed', 'refused-by-breaker'],
+  },
+];
+
+export const CONTROLS: Controls = {
+  choices: [DEFAULT_CHOICE, 'saga', 'two-phase', 'hasty'],
+  sliders,
+  scoreboard: [
+    mustBeZero('rupees-created', 'on-accounts', 'in-transit'),
+    mustBeZero('credit-spent'),
+    ...PENDING_ROWS,
+  ],
+};

@@ -1,0 +1,139 @@
+/**
+ * A system's choices and sliders as settings of a run. The option in force is read from the resolved scenario,
+ * so it is found however a link spells it: as a strategy, a mode or single settings.
+ */
+import { MODES, STRATEGY, isSame } from '../../engine/index.ts';
+import type { Mode, Scenario, Setting } from '../../engine/index.ts';
+import { valueAt } from '../../engine/internal.ts';
+import type { SystemRecord, View } from '../../engine/internal.ts';
+import type { Change, State } from '../state/state.ts';
+import { lookedAt } from './looked.ts';
+import { ruleNow } from './main-service.ts';
+
+export interface Option {
+  readonly id: string;
+  /** Those of its strategy included. */
+  readonly settings: readonly Setting[];
+  readonly strategy?: string;
+  /** It is this mode of the service in view. */
+  readonly mode?: Mode;
+}
+
+/** Options that exclude each other: the choice row, or one slider. */
+export interface Control {
+  /** The slider's id; null for the choice row. */
+  readonly slider: string | null;
+  readonly options: readonly Option[];
+  /** Has the values of the fields that an option does not set. */
+  readonly base: Scenario;
+}
+
+export type Chosen = Pick<State, 'scenario' | 'mode' | 'slice'>;
+
+const modePath = (scenario: Scenario): string => `services.${lookedAt(scenario).service}.mode`;
+
+const strategyIn = ({ strategies = {} }: Scenario, name: string): readonly Setting[] | undefined =>
+  Object.hasOwn(strategies, name) ? strategies[name] : undefined;
+
+export function viewIn({ views = [] }: SystemRecord, scenario: Scenario): View | undefined {
+  const { service, key } = lookedAt(scenario);
+  const own = views.filter((view) => view.service === service);
+  return own.find((view) => view.key === key) ?? own[0];
+}
+
+function choicesOf(base: Scenario, ids: readonly string[], scenario: Scenario): Control {
+  const options = ids.map((id): Option => {
+    const settings = strategyIn(base, id);
+    if (settings) return { id, settings, strategy: id };
+    const mode = MODES.find((each) => each === id);
+    return mode
+      ? { id, mode, settings: [{ path: modePath(scenario), value: mode }] }
+      : { id, settings: [] };
+  });
+  return { slider: null, options, base };
+}
+
+/** What the choice row offers for the view on screen; it may be nothing. */
+export const choicesInView = (record: SystemRecord, scenario: Scenario): Control =>
+  choicesOf(
+    record.scenario,
+    viewIn(record, scenario)?.choices ?? record.choices ?? MODES,
+    scenario,
+  );
+
+/** What side by side compares: the view's choices, else the system's, else the modes. */
+export function comparedChoices(record: SystemRecord | undefined, scenario: Scenario): Control {
+  const offered = record ? [viewIn(record, scenario)?.choices, record.choices] : [];
+  const ids = offered.find((each) => each !== undefined && each.length > 0) ?? MODES;
+  return choicesOf(record?.scenario ?? scenario, ids, scenario);
+}
+
+export const slidersOf = ({ sliders = [], scenario: base }: SystemRecord): Control[] =>
+  sliders.map(({ id: slider, steps }) => ({
+    slider,
+    base,
+    options: steps.map(({ id, settings }) => {
+      const strategy = settings.find(({ path }) => path === STRATEGY)?.value.toString();
+      if (strategy === undefined) return { id, settings };
+      const own = settings.filter(({ path }) => path !== STRATEGY);
+      return { id, strategy, settings: [...(strategyIn(base, strategy) ?? []), ...own] };
+    }),
+  }));
+
+const pathsOf = ({ options }: Control): string[] => [
+  ...new Set(options.flatMap(({ settings }) => settings.map(({ path }) => path))),
+];
+
+const valueUnder = ({ base }: Control, { settings }: Option, path: string): unknown =>
+  settings.findLast((setting) => setting.path === path)?.value ?? valueAt(base, path);
+
+/** Undefined: the run's settings are none of the options. */
+export function optionInForce(control: Control, state: Chosen): Option | undefined {
+  const { options } = control;
+  const ofMode = options.some(({ mode }) => mode) && modePath(state.scenario);
+  const holds = (option: Option, path: string): boolean =>
+    isSame(
+      path === ofMode ? ruleNow(state) : valueAt(state.scenario, path),
+      valueUnder(control, option, path),
+    );
+  const paths = pathsOf(control);
+  const exact = options.find((option) => paths.every((path) => holds(option, path)));
+  if (exact) return exact;
+  // Else the only option that has a field of its own in force, such as an injected bug.
+  const marked = options.filter((option) =>
+    option.settings.some(({ path }) =>
+      options.every((other) => holds(other, path) === (other === option)),
+    ),
+  );
+  return marked.length === 1 ? marked[0] : undefined;
+}
+
+/** The arguments of `tune` that put an option in force, and leave the other controls as they are. */
+export function changesTo(
+  control: Control,
+  option: Option,
+  { run, scenario }: Pick<State, 'run' | 'scenario'>,
+): [changes: Change[], mode: Mode | undefined] {
+  const paths = pathsOf(control);
+  const ofMode = modePath(scenario);
+  // A run's own mode would override a strategy's.
+  const setsMode = paths.includes(ofMode) && (option.mode ?? run.mode) !== undefined;
+  const name = run.settings.findLast(({ path }) => path === STRATEGY)?.value;
+  const before = strategyIn(scenario, String(name)) ?? [];
+  const replaces = option.strategy !== undefined || before.some(({ path }) => paths.includes(path));
+  // A run has one strategy: what the last one set for other controls stays as single settings.
+  const staying = before.filter(
+    ({ path }) => !paths.includes(path) && run.settings.every((own) => own.path !== path),
+  );
+  const implied = strategyIn(scenario, option.strategy ?? '') ?? [];
+  const own = option.settings.filter((one) => !implied.some((other) => isSame(one, other)));
+  const changes = [...paths.map((path) => ({ path, value: null })), ...own].filter(
+    ({ path }) => !setsMode || path !== ofMode,
+  );
+  return [
+    replaces
+      ? [{ path: STRATEGY, value: option.strategy ?? null }, ...staying, ...changes]
+      : changes,
+    setsMode ? (valueUnder(control, option, ofMode) as Mode) : undefined,
+  ];
+}

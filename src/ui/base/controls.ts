@@ -1,0 +1,100 @@
+/** A system's choices and sliders on the page: their names, and choosing one. */
+import { useEffect, useMemo } from 'react';
+import { changesTo, comparedChoices, optionInForce, slidersOf } from '../../store/run/choices.ts';
+import type { Chosen, Control, Option } from '../../store/run/choices.ts';
+import { ruleNow } from '../../store/run/main-service.ts';
+import type { App } from '../../store/state/app.ts';
+import { useApp, useShell } from './context.ts';
+import type { ShellContext } from './context.ts';
+import { takeKeys } from './keys.ts';
+import { turnSideBySide } from './side-by-side.ts';
+import { useSystems } from './systems.ts';
+
+type Naming = Pick<ShellContext, 'system' | 'words'>;
+
+export const textOf = ({ system }: Pick<Naming, 'system'>, key: string): string | undefined =>
+  system && Object.hasOwn(system.text, key) ? system.text[key] : undefined;
+
+export function labelOf(shell: Naming, { slider }: Control, { id, mode }: Option) {
+  const key = slider === null ? `choice.${id}` : `slider.${slider}.${id}`;
+  const usual = mode && shell.words.rules[mode];
+  return {
+    name: textOf(shell, key) ?? usual?.term ?? id,
+    gloss: textOf(shell, `${key}.gloss`) ?? usual?.name,
+  };
+}
+
+/** Replays the run with the same interventions. */
+export function choose({ store, actions }: App, control: Control, option: Option): void {
+  const state = store.getState();
+  const [changes, mode] = changesTo(control, option, state);
+  const isModeOnly = changes.every(
+    ({ path, value }) => value === null && state.run.settings.every((own) => own.path !== path),
+  );
+  if (mode && isModeOnly) actions.setMode(mode);
+  else actions.tune(changes, mode);
+}
+
+export function useOptionInForce(control: Control): Option | undefined {
+  const id = useApp((state) => optionInForce(control, state)?.id);
+  return control.options.find((option) => option.id === id);
+}
+
+/** The key M steps through these options, and S compares the system's choices. */
+export function useChoiceKey(control: Control): void {
+  const { app, screen, system } = useShell();
+  useEffect(() => {
+    const { options } = control;
+    const m = (): void => {
+      const now = optionInForce(control, app.store.getState());
+      const next = options[(options.findIndex((one) => one === now) + 1) % options.length];
+      if (next) choose(app, control, next);
+    };
+    return takeKeys(screen, { m, s: () => turnSideBySide(app, system) });
+  }, [app, screen, system, control]);
+}
+
+export function useComparedChoices(): Control {
+  const record = useShell().system?.record;
+  const scenario = useApp((state) => state.scenario);
+  return useMemo(() => comparedChoices(record, scenario), [record, scenario]);
+}
+
+export interface RunName {
+  readonly name: string;
+  /** Undefined: it is named by its mode alone. */
+  readonly detail: string | undefined;
+}
+
+/** Names a run by its choice, or by its sliders' steps where only those set it apart from the others. */
+export function runName(shell: Naming, run: Chosen, all: readonly Chosen[]): RunName {
+  const record = shell.system?.record;
+  const choices = comparedChoices(record, run.scenario);
+  const differs = (control: Control): boolean =>
+    all.some((other) => optionInForce(control, other) !== optionInForce(control, run));
+  const steps = (record ? slidersOf(record) : [])
+    .filter(differs)
+    .flatMap((slider) => {
+      const step = optionInForce(slider, run);
+      return step ? [labelOf(shell, slider, step).name] : [];
+    })
+    .join(', ');
+  const mode = ruleNow(run);
+  const option = optionInForce(choices, run) ?? { id: mode, mode, settings: [] };
+  const { name, gloss = '' } = labelOf(shell, choices, option);
+  if (steps === '') return { name, detail: option.mode ? undefined : gloss };
+  return differs(choices) ? { name, detail: steps } : { name: steps, detail: name };
+}
+
+export function useRunName(): RunName {
+  const shell = useShell();
+  const all = useSystems();
+  // Each run's store changes whenever the page's does, so one subscription sees them all.
+  const nameOf = (run: Chosen): RunName =>
+    runName(
+      shell,
+      run,
+      all.map(({ store }) => store.getState()),
+    );
+  return JSON.parse(useApp((state) => JSON.stringify(nameOf(state)))) as RunName;
+}

@@ -1,0 +1,37 @@
+/** A control's options as the browser's own list. */
+import type { Control } from '../../store/run/choices.ts';
+import { useShell } from './context.ts';
+import { choose, labelOf, useOptionInForce } from './controls.ts';
+
+export function OptionSelect(props: { readonly control: Control; readonly label?: string }) {
+  const { control, label } = props;
+  const shell = useShell();
+  const chosen = useOptionInForce(control);
+  return (
+    <select
+      aria-label={label}
+      value={chosen?.id ?? ''}
+      onChange={({ target }) =>
+        choose(
+          shell.app,
+          control,
+          control.options.find(({ id }) => id === target.value)!,
+        )
+      }
+    >
+      {!chosen && (
+        <option value="" disabled>
+          —
+        </option>
+      )}
+      {control.options.map((option) => {
+        const { name, gloss } = labelOf(shell, control, option);
+        return (
+          <option key={option.id} value={option.id}>
+            {gloss && control.slider === null ? `${name}: ${gloss}` : name}
+          </option>
+        );
+      })}
+    </select>
+  );
+}

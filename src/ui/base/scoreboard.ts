@@ -1,0 +1,41 @@
+/** The scoreboard of the view on screen: the system's, else what its kind of data calls for. */
+import type { Readings, ScoreboardRow } from '../../engine/internal.ts';
+import { viewIn } from '../../store/run/choices.ts';
+import { lookedAt } from '../../store/run/looked.ts';
+import type { LookedAt } from '../../store/run/looked.ts';
+import type { ControlMessages } from '../../words/load-controls.ts';
+import { useApp, useShell } from './context.ts';
+import { textOf } from './controls.ts';
+
+const usualReadings = ({ service }: LookedAt) =>
+  ({
+    reconciliation: { measure: 'discrepancyAmount', service, unit: 'rupees' },
+    moneyCreated: { measure: 'moneyCreated', unit: 'rupees' },
+  }) as const satisfies Readings;
+
+const USUAL_ROWS: Readonly<Record<NonNullable<LookedAt['audit']>, ScoreboardRow>> = {
+  reconciliation: { reading: 'reconciliation' },
+  moneyCreated: { reading: 'moneyCreated', must: ['moneyCreated', 'is', 0] },
+};
+
+export function useScoreboard(says: ControlMessages['cases'] | undefined): {
+  readonly rows: readonly ScoreboardRow[];
+  readonly readings: Readings;
+  readonly labelOf: (reading: string) => string;
+} {
+  const shell = useShell();
+  const record = shell.system?.record;
+  const scenario = useApp((state) => state.scenario);
+  const rows = record && (viewIn(record, scenario)?.scoreboard ?? record.scoreboard);
+  if (rows) {
+    const labelOf = (name: string): string => textOf(shell, `reading.${name}`) ?? name;
+    return { rows, readings: record.readings, labelOf };
+  }
+  const looked = lookedAt(scenario);
+  const { audit } = looked;
+  return {
+    rows: audit ? [USUAL_ROWS[audit]] : [],
+    readings: usualReadings(looked),
+    labelOf: (name) => (audit && says?.[audit]) ?? name,
+  };
+}

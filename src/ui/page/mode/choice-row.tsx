@@ -1,0 +1,124 @@
+/** A system's choice row: its views, its choices and its sliders. Choosing replays the run. */
+import { useId, useMemo } from 'react';
+import type { SystemRecord } from '../../../engine/internal.ts';
+import { choicesInView, slidersOf, viewIn } from '../../../store/run/choices.ts';
+import type { Control } from '../../../store/run/choices.ts';
+import { loadControls } from '../../../words/load-controls.ts';
+import { useActions, useApp, useShell } from '../../base/context.ts';
+import { choose, labelOf, textOf, useChoiceKey, useOptionInForce } from '../../base/controls.ts';
+import { useLate } from '../../base/late.ts';
+import { OptionSelect } from '../../base/option-select.tsx';
+import { ModeLinks, ModeNumbers } from './mode.tsx';
+import './choice-row.css';
+
+/** More options than this are a list to pick from. */
+const BUTTONS_MAX = 4;
+
+export function ChoiceRow({ record }: { readonly record: SystemRecord }) {
+  const shell = useShell();
+  const { app, words } = shell;
+  const says = useLate(loadControls);
+  const scenario = useApp((state) => state.scenario);
+  const choices = useMemo(() => choicesInView(record, scenario), [record, scenario]);
+  const sliders = useMemo(() => slidersOf(record), [record]);
+  useChoiceKey(choices);
+  const view = viewIn(record, scenario);
+  const question = textOf(shell, 'choices');
+  const label = question ?? words.rule.ask;
+  const hasViews = (record.views?.length ?? 0) > 1;
+  const hasModes = choices.options.some(({ mode }) => mode);
+  const inline = sliders.length === 1 && !hasViews ? sliders[0] : undefined;
+  return (
+    <div className="mode choice-row">
+      <div className="mode-beside" data-several={hasViews || sliders.length > 0 || undefined}>
+        {hasViews && <Views record={record} label={says?.views} />}
+        {inline && (
+          <label className="choice-slider">
+            <span>{textOf(shell, `slider.${inline.slider}`) ?? inline.slider}</span>
+            <OptionSelect control={inline} />
+          </label>
+        )}
+        {!hasViews && !inline && <p>{question ?? words.rule.askShort}</p>}
+        {sliders.length > 0 && (
+          <button type="button" className="link" onClick={() => app.actions.openPanel('sliders')}>
+            {says?.sliders[inline ? 'compareShort' : 'open']}
+          </button>
+        )}
+        {hasModes && <ModeLinks brief={hasViews || sliders.length > 0} />}
+      </div>
+      {choices.options.length === 0 ? (
+        <p className="choice-fixed">{textOf(shell, `view.${view?.service}.${view?.key}.gloss`)}</p>
+      ) : choices.options.length > BUTTONS_MAX ? (
+        <OptionSelect control={choices} label={label} />
+      ) : (
+        <Choices control={choices} label={label} />
+      )}
+      {hasModes && <ModeNumbers />}
+    </div>
+  );
+}
+
+function Choices({ control, label }: { readonly control: Control; readonly label: string }) {
+  const shell = useShell();
+  const group = useId();
+  const chosen = useOptionInForce(control);
+  return (
+    <fieldset className="mode-toggle">
+      <legend>{label}</legend>
+      <div>
+        {control.options.map((option) => {
+          const { name, gloss } = labelOf(shell, control, option);
+          return (
+            <label key={option.id} data-checked={option === chosen}>
+              <input
+                type="radio"
+                name={group}
+                value={option.id}
+                checked={option === chosen}
+                onChange={() => choose(shell.app, control, option)}
+              />
+              <b>{name}</b> <small>{gloss}</small>
+            </label>
+          );
+        })}
+      </div>
+    </fieldset>
+  );
+}
+
+function Views(props: { readonly record: SystemRecord; readonly label: string | undefined }) {
+  const { record, label } = props;
+  const { views = [] } = record;
+  const shell = useShell();
+  const { lookAt } = useActions();
+  const group = useId();
+  const shown = useApp(({ scenario }) => viewIn(record, scenario));
+  const names = views.map(({ service, key }) => textOf(shell, `view.${service}.${key}`) ?? key);
+  const show = (index: number) =>
+    lookAt({ service: views[index]!.service, key: views[index]!.key });
+  if (views.length > BUTTONS_MAX) {
+    return (
+      <select
+        aria-label={label}
+        value={views.findIndex((view) => view === shown)}
+        onChange={({ target }) => show(Number(target.value))}
+      >
+        {names.map((name, index) => (
+          <option key={index} value={index}>
+            {name}
+          </option>
+        ))}
+      </select>
+    );
+  }
+  return (
+    <div className="choice-views" role="radiogroup" aria-label={label}>
+      {views.map((view, index) => (
+        <label key={index} className="chip">
+          <input type="radio" name={group} checked={view === shown} onChange={() => show(index)} />
+          {names[index]}
+        </label>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,58 @@
+/** A system's own numbers, each with a mark where it has a condition. A row opens its cases. */
+import { isMet, readingsOfConditions } from '../../../engine/internal.ts';
+import { loadControls } from '../../../words/load-controls.ts';
+import { useShell } from '../../base/context.ts';
+import { useLate } from '../../base/late.ts';
+import { useScoreboard } from '../../base/scoreboard.ts';
+import { formatReading, useReadings } from '../../base/system.ts';
+import { GradeMark } from '../dashboard/grade-mark.tsx';
+import './scoreboard.css';
+
+/** `of`: the name of the compared run that it belongs to. Without it, it lies over the map. */
+export function Scoreboard({ of }: { readonly of?: string }) {
+  const { app, screen } = useShell();
+  const words = useLate(loadControls);
+  const says = words?.scoreboard;
+  const { rows, readings, labelOf } = useScoreboard(words?.cases);
+  const values = useReadings(
+    [
+      ...rows.map(({ reading }) => reading),
+      ...readingsOfConditions(rows.flatMap(({ must }) => (must ? [must] : []))),
+    ],
+    readings,
+  );
+  if (!says || rows.length === 0) return null;
+  return (
+    <ul
+      className="scoreboard"
+      aria-label={of === undefined ? says.label : `${says.label}: ${of}`}
+      data-map-overlay={of === undefined ? '' : undefined}
+    >
+      {rows.map(({ reading, must }) => {
+        const value = values?.[reading] ?? null;
+        const grade = must && value !== null ? (isMet(must, values!) ? 'good' : 'bad') : undefined;
+        const label = labelOf(reading);
+        return (
+          <li key={reading}>
+            <button
+              type="button"
+              data-grade={grade}
+              title={label}
+              onClick={() => {
+                screen.setState({ cases: reading });
+                app.actions.openPanel('cases');
+              }}
+            >
+              <span>{label}</span>{' '}
+              <b>
+                {grade && <GradeMark grade={grade} />}
+                {formatReading(readings[reading]!, value)}
+              </b>
+              {grade && <span className="sr-only">, {says[grade]}</span>}
+            </button>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

@@ -1,0 +1,114 @@
+/** The cases behind one reading of the scoreboard, added up, priced, and with the readings related to it. */
+import { useId, useState } from 'react';
+import type { NamedReading } from '../../../engine/internal.ts';
+import { count, rupees } from '../../../words/format.ts';
+import { loadControls } from '../../../words/load-controls.ts';
+import type { ControlMessages } from '../../../words/load-controls.ts';
+import { useScreen, useShell } from '../../base/context.ts';
+import { textOf } from '../../base/controls.ts';
+import { usePanelPart } from '../../base/late.ts';
+import { Panel } from '../../base/panel/panel.tsx';
+import { useScoreboard } from '../../base/scoreboard.ts';
+import { formatReading, useCases, useReadings } from '../../base/system.ts';
+import { CaseTable } from './case-table.tsx';
+import './cases.css';
+
+/** Where nobody chose a row: the whole reconciliation if there is one. */
+const isReconciliation = (reading: NamedReading | undefined): boolean =>
+  reading !== undefined &&
+  'measure' in reading &&
+  reading.measure === 'discrepancyAmount' &&
+  reading.kind === undefined;
+
+export function CasesPanel() {
+  const says = usePanelPart(loadControls)?.cases;
+  const shell = useShell();
+  const { rows, readings, labelOf } = useScoreboard(says);
+  const chosen = useScreen(({ cases }) => cases);
+  const row =
+    rows.find(({ reading }) => reading === chosen) ??
+    rows.find(({ related }) => related?.includes(chosen ?? '')) ??
+    rows.find(({ reading }) => isReconciliation(readings[reading])) ??
+    rows[0];
+  const names = row ? [row.reading, ...(row.related ?? [])] : [];
+  const name = names.find((one) => one === chosen) ?? row?.reading ?? '';
+  const values = useReadings([...rows.map(({ reading }) => reading), ...names], readings);
+  const reading = readings[name];
+  const groups = useCases(reading);
+  if (!says) return null;
+  const show = (cases: string): void => shell.screen.setState({ cases });
+  const valueOf = (one: string): string => formatReading(readings[one]!, values?.[one] ?? null);
+  const chip = (one: string) => (
+    <button key={one} type="button" aria-pressed={one === name} onClick={() => show(one)}>
+      {labelOf(one)} <b>{valueOf(one)}</b>
+    </button>
+  );
+  return (
+    <Panel title={reading ? `${says.title}: ${labelOf(name)}` : says.title}>
+      {reading ? (
+        <div className="cases">
+          <div className="cases-readings" role="group" aria-label={says.reading}>
+            {rows.map((one) => chip(one.reading))}
+          </div>
+          <p>{textOf(shell, `reading.${name}.gloss`)}</p>
+          {groups && groups.length > 0 && (
+            <CaseTable
+              key={name}
+              says={says}
+              reading={reading}
+              title={labelOf(name)}
+              groups={groups}
+            />
+          )}
+          {groups?.length === 0 && (
+            <p className="panel-lead">{values?.[name] ? says.notItemised : says.none}</p>
+          )}
+          {reading.price !== undefined && (
+            <Price
+              key={`${name} price`}
+              says={says}
+              usual={reading.price}
+              n={values?.[name] ?? 0}
+            />
+          )}
+          {names.length > 1 && (
+            <div className="cases-readings" role="group" aria-label={says.related}>
+              {names.slice(1).map(chip)}
+            </div>
+          )}
+        </div>
+      ) : (
+        <p>{says.nothing}</p>
+      )}
+    </Panel>
+  );
+}
+
+function Price(props: {
+  readonly says: ControlMessages['cases'];
+  readonly usual: number;
+  readonly n: number;
+}) {
+  const { says, usual, n } = props;
+  const id = useId();
+  const [typed, setTyped] = useState(String(usual));
+  const rate = typed === '' ? NaN : Number(typed);
+  const isValid = rate >= 0 && Number.isFinite(rate * n);
+  return (
+    <p className="cases-price">
+      <label htmlFor={id}>{says.rate}</label>
+      <input
+        id={id}
+        type="number"
+        min={0}
+        step="any"
+        value={typed}
+        aria-invalid={!isValid}
+        onChange={({ target }) => setTyped(target.value)}
+      />
+      <output htmlFor={id} aria-live="off">
+        {isValid ? `${count(n)} × ₹${rate} = ${rupees(Math.round(n * rate))}` : says.badRate}
+      </output>
+    </p>
+  );
+}

@@ -1,0 +1,71 @@
+/** A system's sliders, each with its steps explained, and a way to compare them side by side. */
+import { useId, useMemo } from 'react';
+import { slidersOf } from '../../../store/run/choices.ts';
+import type { Control } from '../../../store/run/choices.ts';
+import { loadControls } from '../../../words/load-controls.ts';
+import type { ControlMessages } from '../../../words/load-controls.ts';
+import { compareOptions } from '../../base/compare-rules.ts';
+import { useShell } from '../../base/context.ts';
+import { choose, labelOf, textOf, useOptionInForce } from '../../base/controls.ts';
+import { usePanelPart } from '../../base/late.ts';
+import { Panel } from '../../base/panel/panel.tsx';
+import './sliders.css';
+
+export function SlidersPanel() {
+  const says = usePanelPart(loadControls)?.sliders;
+  const record = useShell().system?.record;
+  const sliders = useMemo(() => (record ? slidersOf(record) : []), [record]);
+  return (
+    says && (
+      <Panel title={says.open}>
+        <p>{sliders.length > 0 ? says.lead : says.none}</p>
+        {sliders.map((slider) => (
+          <Slider key={slider.slider} says={says} control={slider} />
+        ))}
+      </Panel>
+    )
+  );
+}
+
+function Slider(props: { readonly says: ControlMessages['sliders']; readonly control: Control }) {
+  const { says, control } = props;
+  const shell = useShell();
+  const { app, page = app } = shell;
+  const group = useId();
+  const chosen = useOptionInForce(control);
+  const title = textOf(shell, `slider.${control.slider}`) ?? control.slider;
+  return (
+    <fieldset className="slider-steps">
+      <legend>{title}</legend>
+      {control.options.map((option) => {
+        const { name, gloss } = labelOf(shell, control, option);
+        return (
+          <label key={option.id}>
+            <input
+              type="radio"
+              name={group}
+              checked={option === chosen}
+              onChange={() => choose(app, control, option)}
+            />
+            <span>
+              {name} {gloss && <small>{gloss}</small>}
+            </span>
+          </label>
+        );
+      })}
+      {page === app && (
+        <button
+          type="button"
+          className="link"
+          aria-label={`${says.compare}: ${title}`}
+          onClick={() => {
+            app.actions.openPanel(null);
+            compareOptions(app, control);
+          }}
+        >
+          {says.compare}
+        </button>
+      )}
+    </fieldset>
+  );
+}

@@ -1,0 +1,52 @@
+/** English: a system's choice row, its scoreboard, and the cases behind a reading. */
+import { count, moment, rupees } from '../format.ts';
+
+export const en = {
+  views: 'What replicas and phones show',
+  sliders: {
+    open: 'Settings',
+    lead: 'Change something, and the run is replayed.',
+    none: 'This system has no settings of its own.',
+    compare: 'Compare side by side',
+    compareShort: 'Compare',
+  },
+  scoreboard: { label: 'Scoreboard', good: 'passed', bad: 'failed' },
+  cases: {
+    title: 'Cases',
+    /** Of a scenario that is no system. */
+    reconciliation: 'Reconciliation',
+    moneyCreated: 'Rupees created',
+    reading: 'Reading',
+    nothing: 'This run has no scoreboard.',
+    none: 'No cases so far.',
+    notItemised: 'This reading is a total: it has no single cases.',
+    heads: { what: 'Who, where, when', amount: 'Amount' },
+    kinds: {
+      overdraft: 'Below zero: owed to the wallet',
+      lost: 'Lost write: told “Paid”, never debited',
+      declined: 'Declined afterwards: the payee’s loss',
+      unposted: 'Not posted yet',
+      unacknowledged: 'Posted, and the payer was not told',
+      late: 'Paid late: nothing is owed',
+      unanswered: 'Not answered',
+    },
+    read: 'read',
+    write: 'write',
+    outcomes: { ok: 'ok', declined: 'declined', failed: 'failed', unknown: 'timed out' },
+    before: (p: { amount: number }) => `The wallet had ${rupees(p.amount)}.`,
+    postedAt: (p: { at: number }) => `Paid with the batch at ${moment(p.at)}.`,
+    seek: 'Go to this moment',
+    show: (p: { key: string }) => `Show ${p.key} on the map`,
+    /** `of`: how many are not shown, of which `n` can be. */
+    more: (p: { n: number; of: number }) =>
+      p.n === p.of ? `Show ${count(p.n)} more` : `Show ${count(p.n)} of ${count(p.of)} more`,
+    fewer: 'Show fewer',
+    unlisted: (p: { n: number }) => `${count(p.n)} more, not listed`,
+    sum: 'Sum',
+    rate: 'Assumed cost of each, in ₹',
+    badRate: 'Type a number of rupees, 0 or more.',
+    related: 'Related readings',
+  },
+};
+
+export type ControlMessages = typeof en;

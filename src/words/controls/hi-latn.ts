@@ -1,0 +1,51 @@
+/** Hinglish: a system's choice row, its scoreboard, and the cases behind a reading. */
+import { count, moment, rupees } from '../format.ts';
+import type { ControlMessages } from './en.ts';
+
+export const hiLatn: ControlMessages = {
+  views: 'Replicas aur phones par kya dikhe',
+  sliders: {
+    open: 'Settings',
+    lead: 'Kuch badaliye, run phir se chalega.',
+    none: 'Is system ki apni koi settings nahi hain.',
+    compare: 'Aamne-saamne compare kijiye',
+    compareShort: 'Compare',
+  },
+  scoreboard: { label: 'Scoreboard', good: 'pass', bad: 'fail' },
+  cases: {
+    title: 'Cases',
+    reconciliation: 'Reconciliation',
+    moneyCreated: 'Hawa se bane rupaye',
+    reading: 'Reading',
+    nothing: 'Is run ka koi scoreboard nahi hai.',
+    none: 'Abhi tak koi case nahi.',
+    notItemised: 'Yeh reading ek total hai: iske alag-alag cases nahi hain.',
+    heads: { what: 'Kaun, kahan, kab', amount: 'Amount' },
+    kinds: {
+      overdraft: 'Minus mein: wallet ka udhaar',
+      lost: 'Lost write: “Paid” dikha, paise nahi kate',
+      declined: 'Baad mein decline: paane wale ka nuksaan',
+      unposted: 'Abhi darj nahi',
+      unacknowledged: 'Darj hai, par user ko pata nahi',
+      late: 'Der se pahuncha: kuch baaki nahi',
+      unanswered: 'Jawab nahi mila',
+    },
+    read: 'read',
+    write: 'write',
+    outcomes: { ok: 'ok', declined: 'decline hua', failed: 'fail hua', unknown: 'timeout hua' },
+    before: (p) => `Wallet mein ${rupees(p.amount)} the.`,
+    postedAt: (p) => `${moment(p.at)} wale batch mein pahuncha.`,
+    seek: 'Is pal par jaiye',
+    show: (p) => `${p.key} ko map par dekhiye`,
+    more: (p) =>
+      p.n === p.of
+        ? `${count(p.n)} aur dekhiye`
+        : `Baaki ${count(p.of)} mein se ${count(p.n)} dekhiye`,
+    fewer: 'Kam dekhiye',
+    unlisted: (p) => `${count(p.n)} aur, jo list mein nahi hain`,
+    sum: 'Total',
+    rate: 'Har ek ka maana hua kharch, ₹ mein',
+    badRate: 'Rupaye number mein likhiye, 0 ya usse zyada.',
+    related: 'Isse judi readings',
+  },
+};

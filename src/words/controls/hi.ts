@@ -1,0 +1,49 @@
+/** Hindi: a system's choice row, its scoreboard, and the cases behind a reading. */
+import { count, moment, rupees } from '../format.ts';
+import type { ControlMessages } from './en.ts';
+
+export const hi: ControlMessages = {
+  views: 'Replica और फ़ोन पर क्या दिखे',
+  sliders: {
+    open: 'सेटिंग',
+    lead: 'कुछ बदलिए, रन फिर से चलेगा।',
+    none: 'इस सिस्टम की अपनी कोई सेटिंग नहीं है।',
+    compare: 'आमने-सामने तुलना कीजिए',
+    compareShort: 'तुलना',
+  },
+  scoreboard: { label: 'स्कोरबोर्ड', good: 'पास', bad: 'फ़ेल' },
+  cases: {
+    title: 'मामले',
+    reconciliation: 'Reconciliation: हिसाब का मिलान',
+    moneyCreated: 'हवा से बने रुपये',
+    reading: 'आँकड़ा',
+    nothing: 'इस रन का कोई स्कोरबोर्ड नहीं है।',
+    none: 'अभी तक कोई मामला नहीं।',
+    notItemised: 'यह आँकड़ा एक कुल जोड़ है: इसके अलग-अलग मामले नहीं हैं।',
+    heads: { what: 'कौन, कहाँ, कब', amount: 'कितना' },
+    kinds: {
+      overdraft: 'माइनस में: वॉलेट का उधार',
+      lost: 'Lost write: पेमेंट मंज़ूर हुआ, पैसे नहीं कटे',
+      declined: 'बाद में डिक्लाइन: पाने वाले का नुक़सान',
+      unposted: 'अभी दर्ज नहीं',
+      unacknowledged: 'दर्ज है, पर यूज़र को पता नहीं',
+      late: 'देर से पहुँचा: कुछ बाक़ी नहीं',
+      unanswered: 'जवाब नहीं मिला',
+    },
+    read: 'read',
+    write: 'write',
+    outcomes: { ok: 'सफल', declined: 'डिक्लाइन हुआ', failed: 'फ़ेल हुआ', unknown: 'timeout हुआ' },
+    before: (p) => `वॉलेट में ${rupees(p.amount)} थे।`,
+    postedAt: (p) => `${moment(p.at)} वाले बैच में पहुँचा।`,
+    seek: 'इस पल पर जाइए',
+    show: (p) => `${p.key} को नक़्शे पर देखिए`,
+    more: (p) =>
+      p.n === p.of ? `${count(p.n)} और देखिए` : `बाक़ी ${count(p.of)} में से ${count(p.n)} देखिए`,
+    fewer: 'कम देखिए',
+    unlisted: (p) => `${count(p.n)} और, जो लिस्ट में नहीं हैं`,
+    sum: 'कुल',
+    rate: 'हर एक का माना हुआ ख़र्च, ₹ में',
+    badRate: 'रुपये अंकों में लिखिए, 0 या उससे ज़्यादा।',
+    related: 'इससे जुड़े आँकड़े',
+  },
+};
