@@ -20,7 +20,7 @@ export function SystemPanel() {
   const says = usePanelPart(loadGallery);
   const words = useWords();
   const shell = useShell();
-  const { system, own } = shell;
+  const { system } = shell;
   const { openPanel } = useActions();
   const isRoom = useScreen(({ room }) => room);
   if (!says) return null;
@@ -53,7 +53,6 @@ export function SystemPanel() {
           </ol>
         </>
       )}
-      {own?.Section && <own.Section />}
       <OftenSaid says={says} />
     </Panel>
   );
