@@ -170,7 +170,7 @@ function hasCome({ beat, facts }: State): { readonly rule: boolean; readonly ver
 
 function Stage({ map }: { readonly map: ReactNode }) {
   const words = useWords();
-  const { still, wordless, own } = useShell();
+  const { still, wordless } = useShell();
   const beat = useApp((state) => state.beat);
   const rewinding = useApp((state) => state.rewinding);
   // A modeless panel covers the column but not the page: nothing under it may take the focus.
