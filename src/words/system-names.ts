@@ -64,33 +64,3 @@ export function withNames(words: Messages, text: Table, scenario: Scenario): Mes
     },
   };
 }
-
-/** `# run|# runs`: the first form for 1, else the last. */
-const counted = (template: string, format: (n: number) => string) => (n: number) => {
-  const forms = template.split('|');
-  return (n === 1 ? forms[0]! : forms.at(-1)!).replace('#', format(n));
-};
-
-/** What a system calls the value of one key, and the buttons that read and write it. */
-export function valueWords(
-  text: Table,
-  service: string,
-  key: string,
-  format: (n: number) => string,
-) {
-  const [sign, button, noun, read] = ['value', 'write', 'noun', 'read'].map((part) =>
-    [`${part}.${service}.${key}`, `${part}.${service}`]
-      .filter((name) => Object.hasOwn(text, name))
-      .map((name) => text[name]!)
-      .at(0),
-  );
-  const nouns = noun?.split('|');
-  return {
-    ...(sign && { sign: counted(sign, format) }),
-    ...(button && { button: counted(button, format) }),
-    ...(nouns && { one: nouns[0]!, many: nouns.at(-1)! }),
-    ...(read && { read }),
-  };
-}
-
-export type ValueWords = ReturnType<typeof valueWords>;

@@ -31,7 +31,7 @@ export interface Flows {
   readonly checking: () => readonly ClientId[];
   /** What the page shows of the flows at a service, and of those that call it. */
   readonly seen: (service: string) => FlowsSeen;
-  /** Payments between banks, as the page shows them; null: there is no switch. */
+  /** Payments between banks, with the audit of their money; null: there is no switch. The page uses `seen`. */
   readonly payments: () => PaymentsSeen | null;
 }
 

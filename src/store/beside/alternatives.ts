@@ -37,7 +37,8 @@ export class Alternatives {
     this.origin = origin;
     const service = serviceOf(origin.run, origin.shown);
     const now = origin.switchedTo ?? service?.settings.mode;
-    this.modes = service && !service.own ? MODES.filter((mode) => mode !== now) : [];
+    this.modes =
+      service && !service.isFlow && !service.isBilled ? MODES.filter((mode) => mode !== now) : [];
   }
 
   /** Those of `origin`: these, updated, where only the interventions differ. */

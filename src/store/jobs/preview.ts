@@ -12,8 +12,7 @@ import type { Frame } from '../../worker/run/frame.ts';
 import type { Slice } from '../../worker/run/slice-types.ts';
 import { OPENING_SEED } from '../run/first-run.ts';
 
-export type Previewed = Pick<Slice, 'cuts' | 'groups' | 'payments'> &
-  Pick<Frame, 'time' | 'replicas'>;
+export type Previewed = Pick<Slice, 'cuts' | 'groups' | 'flows'> & Pick<Frame, 'time' | 'replicas'>;
 
 /** Between two pictures, on screen. */
 const EVERY_MS = 250;

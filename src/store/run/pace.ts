@@ -85,7 +85,7 @@ export function handFactor(scenario: Scenario): number {
 export const tempoOf = (scenario: Scenario): Tempo => ({
   handFactor: handFactor(scenario),
   busy: scenario.clients.some(({ workload }) => workload !== undefined),
-  patient: lookedAt(scenario).own !== undefined,
+  patient: lookedAt(scenario).isFlow || lookedAt(scenario).isBilled,
 });
 
 /** The rule with its numbers: a run under another one is looked at slowly for a while. */

@@ -22,7 +22,7 @@ export function wayOf(looked: LookedAt): Way {
 /** What can be looked at, each with the way to pay that it is. */
 export const waysIn = (scenario: Scenario) =>
   sights(scenario)
-    .filter(({ own }) => own === 'bill')
+    .filter(({ isBilled }) => isBilled)
     .map((sight) => ({ ...sight, way: wayOf(sight) }));
 
 export const walletIn = (scenario: Scenario): LookedAt | undefined =>

@@ -1,27 +1,12 @@
 /** The page speaks of what is looked at: minutes are no rupees, and nobody pays at a station's board. */
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
-import { lookedAt } from '../../store/run/looked.ts';
-import type { OwnName } from '../../store/run/looked.ts';
+import { CHANGES, lookedAt } from '../../store/run/looked.ts';
+import type { KeptName } from '../../store/run/looked.ts';
 import type { Messages } from '../../words/en.ts';
 import { count } from '../../words/format.ts';
-import type { WordsLanguage } from '../../words/language.ts';
 import type { ShellContext } from './context.ts';
-import type { OwnPage } from './own-page.ts';
-
-export type LoadOwn = (name: OwnName, words: Messages, language: WordsLanguage) => Promise<OwnPage>;
-
-interface Spoken {
-  /** What they were made of, and about what. */
-  readonly from: Messages;
-  readonly kept: ShellContext['kept'];
-  readonly darkens: boolean;
-  readonly name: OwnName | undefined;
-  readonly own?: OwnPage;
-  /** Null: they could not be fetched. */
-  readonly words: Messages | null;
-}
 
 /** Until its sentences are here: numbers by themselves, which are not wrong. */
 const bare = (words: Messages): Messages => ({
@@ -29,38 +14,40 @@ const bare = (words: Messages): Messages => ({
   outcome: { ...words.outcome, sees: ({ sees }) => count(sees) },
 });
 
-export function useAbout(shell: ShellContext, loadOwn: LoadOwn): ShellContext {
-  const { app, words: from, language } = shell;
-  const [kept, name, darkens] = useStore(
+/** The kind with the same acts and no unit, so that no panel calls a teacher's runs minutes. */
+const withoutUnit = (kept: KeptName): KeptName =>
+  CHANGES[kept] === null || kept === 'rupees' ? kept : CHANGES[kept] === 'set' ? 'board' : 'count';
+
+export function useAbout(shell: ShellContext): ShellContext {
+  const { app, words: from, language, system } = shell;
+  const [unit, darkens, view] = useStore(
     app.store,
     useShallow(({ scenario }) => {
-      const looked = lookedAt(scenario);
-      return [looked.kept, looked.own, looked.settings.dynamo?.darkAfter !== undefined] as const;
+      const { kept, settings, service, key } = lookedAt(scenario);
+      return [kept, settings.dynamo?.darkAfter !== undefined, `${service}.${key}`] as const;
     }),
   );
-  const isPlain = kept === 'rupees' && !name;
-  const [spoken, setSpoken] = useState<Spoken | null>(null);
+  const [value, write, read, noun] = ['value', 'write', 'read', 'noun'].map(
+    (part) => system?.text[`${part}.${view}`],
+  );
+  const kept = system?.record.text && value !== undefined ? withoutUnit(unit) : unit;
+  const subject = useMemo(() => ({ from, kept, darkens }), [from, kept, darkens]);
+  // `words` is null if they could not be fetched.
+  const [loaded, setLoaded] = useState<{ subject: object; words: Messages | null }>();
   useEffect(() => {
-    if (isPlain) return undefined;
+    if (kept === 'rupees') return undefined;
     let wanted = true;
-    const coming = name
-      ? loadOwn(name, from, language).then((own) => ({ own, words: own.words }))
-      : import('../../words/kept/page/index.ts').then(async ({ wordsAbout }) => ({
-          words: await wordsAbout(from, language, kept, darkens),
-        }));
-    void coming
-      .catch(() => ({ words: null }))
-      .then((come) => {
-        if (wanted) setSpoken({ from, kept, name, darkens, ...come });
-      });
+    void import('../../words/kept/page/index.ts')
+      .then(({ wordsAbout }) =>
+        wordsAbout(from, language, kept, darkens, { value, write, read, noun }),
+      )
+      .catch(() => null)
+      .then((words) => wanted && setLoaded({ subject, words }));
     return () => {
       wanted = false;
     };
-  }, [from, language, kept, name, darkens, isPlain, loadOwn]);
-  if (isPlain) return shell;
-  const isIt = spoken?.kept === kept && spoken.name === name && spoken.darkens === darkens;
-  const here = isIt && spoken.from === from;
-  // While another language is on its way its parts stay, and with them the focus.
-  const own = isIt && spoken.own && { own: spoken.own };
-  return { ...shell, ...own, kept, words: (here && spoken.words) || bare(from), wordless: !here };
+  }, [subject, from, language, kept, darkens, value, write, read, noun]);
+  if (kept === 'rupees') return shell;
+  const here = loaded?.subject === subject;
+  return { ...shell, kept, words: (here && loaded.words) || bare(from), wordless: !here };
 }

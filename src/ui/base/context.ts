@@ -7,7 +7,6 @@ import type { App } from '../../store/state/app.ts';
 import type { Actions, Language, State } from '../../store/state/state.ts';
 import type { Messages } from '../../words/en.ts';
 import type { KeptName } from '../../words/kept/record.ts';
-import type { OwnPage } from './own-page.ts';
 import type { Screen } from './screen.ts';
 
 export interface ShellContext {
@@ -21,9 +20,7 @@ export interface ShellContext {
   readonly words: Messages;
   /** What `words` are about, where that is no money. */
   readonly kept?: KeptName;
-  /** What stands in place of the page's own parts. */
-  readonly own?: OwnPage;
-  /** They are on their way: nothing is said meanwhile. */
+  /** Those words are on their way: nothing is said meanwhile. */
   readonly wordless?: boolean;
   /** The language of `words`; follows `State.language` once its file is here. */
   readonly language: Language;

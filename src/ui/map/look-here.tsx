@@ -12,5 +12,5 @@ export const lookAt = (host: string): LitLayers => ({
 function Ring({ layout, host }: { readonly layout: MapLayout; readonly host: string }) {
   const sign = layout.signs.find((one) => one.host === host);
   if (!sign) return null;
-  return <rect className="look-here" aria-hidden="true" {...grown(sign.rect, 5)} rx={8} />;
+  return <rect className="look-here" aria-hidden="true" {...grown(sign.rect, 2)} rx={6} />;
 }

@@ -17,7 +17,6 @@ import { Corner, Top } from '../page/top/top.tsx';
 import { Trouble } from '../page/trouble/trouble.tsx';
 import { VerdictPlace } from '../page/verdict/verdict-place.tsx';
 import { useAbout } from '../base/about.ts';
-import type { LoadOwn } from '../base/about.ts';
 import { Shell, useActions, useApp, useScreen, useShell, useWords } from '../base/context.ts';
 import type { ShellContext } from '../base/context.ts';
 import { useWithSystem } from '../base/with-system.ts';
@@ -35,12 +34,10 @@ import './shell.css';
 import './live-column.css';
 import './on-its-side.css';
 
-const loadOwn: LoadOwn = async (...what) => (await import('../page/own.ts')).loadOwn(...what);
-
 /** `map` is handed in, so that the first frame can put a still one in its place. */
 export function AppShell(props: { readonly shell: ShellContext; readonly map: ReactNode }) {
   const { map } = props;
-  const shell = useNames(useAbout(useWithSystem(props.shell), loadOwn));
+  const shell = useNames(useAbout(useWithSystem(props.shell)));
   return (
     <Shell value={shell}>
       <StripedPlace />

@@ -74,7 +74,7 @@ export function ticketOf(speech: FlowWords, trail: Trail): Omit<Ticket, 'more'> 
   if (outcome === null) return { mark: 'sent', head: phone.paying, tail: '' };
   if (outcome === 'unknown' && lateReply === null) {
     const known = learned ?? (heard && stage === null ? phone.unheardOf : phone.unknown);
-    return { mark: 'pending', head: usual.pending, tail: `${known} ${phone.notAgain}` };
+    return { mark: 'pending', head: usual.pending, tail: `${phone.notAgain} ${known}` };
   }
   const took = lateReply === null ? null : heard!.at - operation.invokedAt;
   const reply = lateReply ?? why ?? outcome;

@@ -82,6 +82,9 @@ export const en = {
     belowZero: 'below zero',
     keysBelowZero: (n: number, areWallets: boolean) =>
       `${areWallets ? plural(n, 'wallet', 'wallets') : count(n)} below zero`,
+    lacks: (amount: string) => `${amount} missing`,
+    queue: (n: number) => `queue ${count(n)}`,
+    notDebited: (amount: number) => `${rupees(amount)} not debited`,
     confirmed: 'Confirmed writes',
     overdue: (n: number) => `${plural(n, 'call', 'calls')} unanswered`,
     inFlight: (amount: number) => `${rupees(amount)} in flight`,

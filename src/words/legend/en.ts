@@ -20,6 +20,7 @@ export const en = {
     counter: 'Replicas reached so far',
     negative: 'A replica’s value is below zero',
     part: 'What the writes confirmed here add to the value',
+    lacks: 'Confirmed writes that this replica has lacked for a second',
     calls: 'Calls without a reply, and the service they wait for',
     breaker: 'Circuit breaker open: new calls are refused',
     overdrawn: 'Its wallet is below zero',

@@ -22,6 +22,7 @@ export const hiLatn: LegendMessages = {
     counter: 'Ab tak kitne replicas tak pahunche',
     negative: 'Replica ki value minus mein hai',
     part: 'Yahan confirm hue writes ne value mein kitna joda',
+    lacks: 'Confirmed writes jo ek second se is replica par nahi hain',
     calls: 'Bina jawab ki calls, aur woh service jiska intezaar hai',
     breaker: 'Circuit breaker open: nayi calls mana hain',
     overdrawn: 'Iska wallet minus mein hai',

@@ -22,6 +22,7 @@ export const hi: LegendMessages = {
     counter: 'अब तक कितने replica तक पहुँचे',
     negative: 'Replica की वैल्यू माइनस में है',
     part: 'यहाँ कन्फ़र्म हुए writes ने वैल्यू में कितना जोड़ा',
+    lacks: 'कन्फ़र्म writes जो एक सेकंड से इस replica पर नहीं हैं',
     calls: 'बिना जवाब की कॉल, और वह सर्विस जिसका इंतज़ार है',
     breaker: 'Circuit breaker open: नई कॉल मना हैं',
     overdrawn: 'इसका वॉलेट माइनस में है',

@@ -19,9 +19,13 @@ export interface Holdings {
   readonly serviceSigns?: Readonly<Record<string, ServiceSign>>;
   /** By host, what the confirmed writes that were sent there add to the key. Only where writes add up. */
   readonly contributions?: Readonly<Record<string, number>>;
+  /** By host, how far its value falls short of the confirmed writes, where the last second's do not explain that. */
+  readonly lacking?: Readonly<Record<string, number>>;
   /** By host, the keys that are below zero there. */
   readonly belowZero?: Readonly<Record<string, readonly Key[]>>;
 }
+
+const SECOND = 1_000_000;
 
 /** The key of the first phone that it has, else its first. */
 function shownKeyOf({ services, clients }: Scenario, service: string): Key | undefined {
@@ -62,6 +66,24 @@ function contributionsOf({ services }: Scenario, key: Key, asked: readonly Opera
   return Object.fromEntries(sums);
 }
 
+function lackingOf(simulation: Simulation, looked: LookedAt, asked: readonly OperationRecord[]) {
+  const { scenario, replicas, now } = simulation;
+  const { key, service, settings } = looked;
+  const settled = asked.filter(({ finishedAt }) => now - finishedAt >= SECOND);
+  const total = Object.values(contributionsOf(scenario, key, settled)).reduce((a, b) => a + b, 0);
+  const all = Object.values(contributionsOf(scenario, key, asked)).reduce((a, b) => a + b, 0);
+  const index = Object.keys(scenario.services).indexOf(service);
+  return Object.fromEntries(
+    replicas.flatMap(({ slot, host, service: at }) => {
+      const value = at === index ? simulation.held(slot, key)?.data : null;
+      if (typeof value !== 'number') return [];
+      const applied = value - (settings.initial[key] ?? 0);
+      const isShort = Math.sign(total) * (total - applied) > 0 && applied !== all;
+      return isShort ? [[scenario.hosts[host]!.id, Math.abs(all - applied)]] : [];
+    }),
+  );
+}
+
 function belowZeroOf({ scenario, replicas }: Simulation, looked: LookedAt) {
   const index = Object.keys(scenario.services).indexOf(looked.service);
   return Object.fromEntries(
@@ -84,6 +106,7 @@ export function holdingsOf(
     ...serviceSignsOf(simulation, looked, flows),
     ...(looked.addsUp && {
       contributions: contributionsOf(simulation.scenario, looked.key, asked),
+      lacking: lackingOf(simulation, looked, asked),
       belowZero: belowZeroOf(simulation, looked),
     }),
   };

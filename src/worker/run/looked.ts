@@ -15,8 +15,6 @@ import type {
 /** What a key holds, as people speak of it. */
 export type KeptName = 'rupees' | Unit | 'count' | 'board' | 'list' | 'text';
 
-export type OwnName = 'payments' | 'bill';
-
 export interface LookedAt {
   readonly service: string;
   readonly key: Key;
@@ -38,8 +36,8 @@ export interface LookedAt {
   readonly isRegister: boolean;
   /** What is checked of its money: that none is created, or that the ledger agrees with the answers. */
   readonly audit: 'moneyCreated' | 'reconciliation' | undefined;
-  /** Which page of its own it has, in place of rule, phones and verdict. */
-  readonly own: OwnName | undefined;
+  /** It approves first and reconciles later: a ledger, a clearing centre, or an account behind flows. */
+  readonly isBilled: boolean;
 }
 
 /** What people do with it, where they do more than look. */
@@ -73,14 +71,6 @@ const BARE = {
   clearing: 'rupees',
   flow: 'rupees',
 } as const;
-
-const OWN: Readonly<Record<string, OwnName>> = {
-  payments: 'payments',
-  saga: 'payments',
-  'two-phase': 'payments',
-  ledger: 'bill',
-  clearing: 'bill',
-};
 
 const AUDITS: Readonly<Record<string, LookedAt['audit']>> = {
   payments: 'moneyCreated',
@@ -130,7 +120,7 @@ function sightOf(services: Scenario['services'], service: string, key: Key): Loo
     isTransfer: flow?.request === 'pay-to' || TRANSFERS.test(kind ?? ''),
     isBehindFlows,
     addsUp: SUMS.test(kind ?? ''),
-    own: isBehindFlows ? 'bill' : kind && OWN[kind],
+    isBilled: isBehindFlows || kind === 'ledger' || kind === 'clearing',
     isRegister: join === 'last-writer' && !LOGGED.test(kind ?? ''),
     audit: isBehindFlows ? 'reconciliation' : kind && AUDITS[kind],
   };
@@ -157,7 +147,7 @@ const areAllWallets = ({ services }: Scenario): boolean =>
 
 /** All that can be looked at: of each service one key for each thing it keeps. */
 export const sights = (scenario: Scenario): readonly LookedAt[] =>
-  areAllWallets(scenario) || lookedAt(scenario).own === 'payments'
+  areAllWallets(scenario) || lookedAt(scenario).isTransfer
     ? [lookedAt(scenario)]
     : sightsOf(scenario);
 
@@ -174,8 +164,8 @@ const sightsOf = ({ services }: Scenario): readonly LookedAt[] =>
   });
 
 /** Whether who asks that service for that key asks the one that is looked at, or a door to it. */
-const isAsked = ({ service, own }: LookedAt, asked: string, key: Key): boolean =>
-  asked === service || (own === 'bill' && key.startsWith(`${service}:`));
+const isAsked = ({ service, isBilled }: LookedAt, asked: string, key: Key): boolean =>
+  asked === service || (isBilled && key.startsWith(`${service}:`));
 
 /** The key that a phone asks for: its own, unless that holds something else. Null: it asks another service. */
 export function keyOf(scenario: Scenario, looked: LookedAt, client: ClientSettings): Key | null {
@@ -194,15 +184,15 @@ export function isAbout(looked: LookedAt) {
 }
 
 /** The keys that it is about, for the measures. */
-export const partOf = ({ service, settings, kept, own }: LookedAt) => ({
+export const partOf = ({ service, settings, kept, isBilled }: LookedAt) => ({
   service,
-  isBilled: own === 'bill',
+  isBilled,
   has: (key: Key): boolean => keptBy(settings, key) === kept,
 });
 
 /** The keys that the page measures; undefined: all of them. */
 export function measuredPart(scenario: Scenario): ReturnType<typeof partOf> | undefined {
   const looked = lookedAt(scenario);
-  const isPart = looked.merges || looked.own === 'bill' || sights(scenario).length > 1;
+  const isPart = looked.merges || looked.isBilled || sights(scenario).length > 1;
   return isPart ? partOf(looked) : undefined;
 }

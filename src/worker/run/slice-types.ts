@@ -14,7 +14,6 @@ import type {
   Mode,
   OperationId,
   OperationRecord,
-  PaymentsSeen,
   Run,
   Second,
   SessionStatus,
@@ -143,8 +142,6 @@ export interface Slice extends Holdings {
   readonly phones: readonly Phone[];
   /** Faults in force beyond cuts and crashes. */
   readonly faults: Faults;
-  /** Where a switch between banks is looked at. */
-  readonly payments?: PaymentsSeen | null | undefined;
   /** Where a flow is looked at, or a service that flows call. */
   readonly flows?: FlowsSeen;
   readonly leader: string | null;

@@ -232,7 +232,6 @@ export function takeSlice(
       const key = keyOf(scenario, looked, client);
       return key === null ? [] : [phoneOf(simulation, client, index, { ...looked, key })];
     }),
-    ...(looked.own === 'payments' && { payments: simulation.flows?.payments() }),
     ...(flows && { flows }),
     ...holdingsOf(simulation, looked, operations, flows),
     leader: leaderOf(simulation, looked),

@@ -2,6 +2,8 @@
 import { useApp, useScreen, useShell } from '../../base/context.ts';
 import { shownPhones } from '../../base/screen.ts';
 import { PhoneActs } from '../phones/phone-acts.tsx';
+import { Owner } from '../phones/phone-row.tsx';
+import { hasFlows } from '../trail/trail-place.tsx';
 import { personInitial, personName } from '../../../words/names.ts';
 import type { LaneMessages } from '../../../words/load-lanes.ts';
 
@@ -9,6 +11,7 @@ export function Hands({ says }: { readonly says: LaneMessages }) {
   const { words } = useShell();
   const phones = useApp((state) => state.slice.phones);
   const screen = useScreen((state) => state);
+  const isFlow = useApp(hasFlows);
   if (phones.length === 0) return null;
   return (
     <section className="lanes-hands" aria-label={says.hands}>
@@ -21,7 +24,11 @@ export function Hands({ says }: { readonly says: LaneMessages }) {
             <span className={`badge badge-${square ? 'square' : 'disc'}`} aria-hidden="true">
               {personInitial(words, client)}
             </span>
-            <span className="only-wide">{name}</span>
+            {isFlow ? (
+              <Owner client={client} name={name} index={index} />
+            ) : (
+              <span className="only-wide">{name}</span>
+            )}
             <PhoneActs client={client} index={index} name={name} />
           </div>
         );

@@ -14,6 +14,9 @@ import { useActions, useApp, useScreen, useWords } from '../../base/context.ts';
 import { useRunName } from '../../base/controls.ts';
 import { shownPhones } from '../../base/screen.ts';
 import { shownText } from '../../base/shown-text.ts';
+import { useLate } from '../../base/late.ts';
+import { loadFlowPhone } from '../phones/phone-acts.tsx';
+import { hasFlows } from '../trail/trail-place.tsx';
 import { Trouble } from '../trouble/trouble.tsx';
 import { End } from './end.tsx';
 import { RuleChoice } from './rule-choice.tsx';
@@ -125,14 +128,20 @@ function PhoneLine({ phone, square }: { readonly phone: Phone; readonly square: 
   const ticket = phone.last && ticketText(words, phone.last, host, phone.shown);
   const { client, balance, shown } = phone;
   const name = personName(words, client);
+  const isFlow = useApp(hasFlows);
+  const flow = useLate(isFlow ? loadFlowPhone : null);
   return (
     <li>
       <span className={`badge badge-${square ? 'square' : 'disc'}`} aria-hidden="true">
         {personInitial(words, client)}
       </span>
       <span className="sr-only">{name}</span>
-      <b>{balance === null ? '—' : shownText(words, shown, balance)}</b>
-      {ticket && (
+      {isFlow ? (
+        flow && <flow.FlowResult client={client} />
+      ) : (
+        <b>{balance === null ? '—' : shownText(words, shown, balance)}</b>
+      )}
+      {!isFlow && ticket && (
         <output>
           <span className="sr-only">{`${run}, ${name}: `}</span>
           <Mark kind={ticket.mark} />

@@ -73,6 +73,10 @@ export function dataTags(speech: FlowWords, slice: Slice): DataTag[] {
     const text = map.here(signed(amount, kept === 'rupees'));
     return { id: `part ${host}`, host, text, tone: 'plain' };
   });
+  const lacking = Object.entries(slice.lacking ?? {}).map(([host, amount]): DataTag => {
+    const text = kept === 'rupees' ? map.notDebited(amount) : map.lacks(count(amount));
+    return { id: `lacks ${host}`, host, text, tone: 'wait' };
+  });
   const below = Object.entries(slice.belowZero ?? {}).flatMap(([host, keys]): DataTag[] => {
     if (keys.length === 0) return [];
     const text =
@@ -81,5 +85,5 @@ export function dataTags(speech: FlowWords, slice: Slice): DataTag[] {
         : map.keysBelowZero(keys.length, kept === 'rupees');
     return [{ id: `below ${host}`, host, text, tone: 'bad' }];
   });
-  return [...flowTags(speech, slice), ...parts, ...below];
+  return [...flowTags(speech, slice), ...below, ...parts, ...lacking];
 }

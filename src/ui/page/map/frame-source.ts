@@ -34,7 +34,9 @@ export function createFrameSource(
     const said = (flight: FlightFrame) => flows?.format.flightLabel(flows, flight, slice);
     const { factor } = speed;
     // The opening has not introduced the protocols.
-    const named = beat === null && (factor < 1 || !playing);
+    // Where signs have tags, names would hide them: there only a pause shows names.
+    const named =
+      beat === null && (!playing || (factor < 1 && !slice.flows && !slice.contributions));
     return { dots: dotsOf({ frame, scenario, operations, words, factor, named, said }), epoch };
   };
 }

@@ -50,6 +50,7 @@ export const MARK_GROUPS: readonly (readonly [keyof LegendMessages['groups'], re
         'counter',
         'negative',
         'part',
+        'lacks',
         'calls',
         'breaker',
       ],
@@ -143,6 +144,8 @@ function sample(mark: Mark, words: Messages, ids: string): ReactNode {
       return sign(words, false, -100);
     case 'part':
       return tag('+120', 'plain');
+    case 'lacks':
+      return tag('240', 'wait');
     case 'breaker':
       return tag('open', 'bad');
     case 'calls':

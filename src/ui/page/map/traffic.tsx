@@ -1,5 +1,5 @@
 /** Background clients and queues. They follow every slice, which the rest of the map does not. */
-import { useMemo, useState } from 'react';
+import { useCallback, useMemo, useState } from 'react';
 import type { OperationRecord, Scenario } from '../../../engine/index.ts';
 import { isAbout, lookedAt, sights } from '../../../store/run/looked.ts';
 import { isAnswered } from '../../../store/run/recounts.ts';
@@ -99,8 +99,13 @@ export function Traffic({ layout, signs, taken }: TrafficProps) {
   const scenario = useApp((state) => state.scenario);
   const slice = useApp((state) => state.slice);
   const { operations } = slice;
+  const { isFlow } = lookedAt(scenario);
   const moved = JSON.stringify(slice.faults.moved);
   const queues = useQueues(signs);
+  const queueText = useCallback(
+    (n: number) => (isFlow && speech ? speech.says.map.queue(n) : String(n)),
+    [isFlow, speech],
+  );
   const signOf = (host: string) =>
     signs.find((sign) => (sign.copies ?? [sign]).some((one) => one.host === host))?.host;
   const texts = speech ? dataTags(speech, slice) : [];
@@ -117,14 +122,14 @@ export function Traffic({ layout, signs, taken }: TrafficProps) {
       return rect;
     };
     const placed = queued.flatMap((host) => {
-      const rect = place(host, queueSize(layout, '000'));
+      const rect = place(host, queueSize(layout, queueText(isFlow ? 10 : 100)));
       return rect ? [{ host, rect }] : [];
     });
     const beside = wanted.map(([host, text]) => place(host, tagSize(layout, text)));
     const clients = clientsByNode(scenario, layout, JSON.parse(moved) as Record<string, string>);
     const counts = new Map([...clients].map(([node, { length }]) => [node, length]));
     return { byNode: clients, tags: placed, rects: beside, ...crowdSpots(layout, counts, plates) };
-  }, [layout, scenario, moved, key]);
+  }, [layout, scenario, moved, key, queueText, isFlow]);
   const pending = new Set(slice.flows?.pending);
   const outcomeAt = (client: number): ClientOutcome => {
     const { host, workload } = scenario.clients[client]!;
@@ -162,7 +167,9 @@ export function Traffic({ layout, signs, taken }: TrafficProps) {
       {tags.map(({ host, rect }) => {
         const length = queues.get(host) ?? 0;
         const label = words.map.queue({ place: placeName(words, host), length });
-        return <QueueTag key={host} {...{ layout, rect, length, label }} text={String(length)} />;
+        return (
+          <QueueTag key={host} {...{ layout, rect, length, label }} text={queueText(length)} />
+        );
       })}
       {texts.map(({ id, host, text, tone }, i) => {
         const rect = rects[i];

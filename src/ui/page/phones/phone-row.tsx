@@ -108,7 +108,7 @@ function BrokenGuarantee({ phone }: { readonly phone: Phone }) {
 }
 
 /** Whose phone it is; where there are more phones than rows, a choice. `follows`: the trail follows the choice. */
-function Owner(props: {
+export function Owner(props: {
   readonly client: string;
   readonly name: string;
   readonly index: number;

@@ -2,6 +2,8 @@
 import { BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
 import { lookedAt } from '../../../store/run/looked.ts';
 import type { ShellContext } from '../../base/context.ts';
+import { fetchLate } from '../../base/late.ts';
+import { loadFlows } from '../../told/use-flows.ts';
 
 /** What cannot be fetched now is asked for again when it is needed. */
 export async function fetchSystem({
@@ -12,8 +14,11 @@ export async function fetchSystem({
     import('../../panels/systems/system-panel.tsx'),
     import('./story.tsx'),
     import('../mode/sight.tsx'),
-    import('../own.ts').then(({ loadOwn }) => loadOwn('payments', words, language)),
-    import('../own.ts').then(({ loadOwn }) => loadOwn('bill', words, language)),
+    import('../trail/trail.tsx'),
+    import('../phones/flow-phone.tsx'),
+    import('../map/service-signs.ts'),
+    import('../../../words/system-names.ts'),
+    fetchLate(loadFlows, language),
     import('../../../words/kept/page/index.ts').then(({ wordsAbout }) =>
       Promise.all(
         BUILT_IN_SYSTEMS.map(({ scenario }) =>

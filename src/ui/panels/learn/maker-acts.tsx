@@ -23,7 +23,7 @@ export function MakerActs({ tongue, material, onChange }: Props) {
   const { run, scenario, playhead } = material;
   const broken = Object.keys(useApp(({ slice }) => slice.cuts));
   const phones = useApp(({ slice }) => slice.phones).slice(0, PHONES);
-  const { key, kept, own } = lookedAt(scenario);
+  const { key, kept, isFlow, addsUp } = lookedAt(scenario);
   const deeds: LessonDeed[] = [
     ...scenario.cuts
       .filter(({ oneWay }) => !oneWay)
@@ -31,7 +31,7 @@ export function MakerActs({ tongue, material, onChange }: Props) {
       .map(({ fibres }) => ({ kind: 'cut' as const, fibres })),
     ...phones.flatMap(({ client }, index): LessonDeed[] => {
       const check = { kind: 'invoke', client, act: { kind: 'check', key } } as const;
-      if (kept !== 'rupees' || own || onlyLooks(app, client)) return [check];
+      if (kept !== 'rupees' || isFlow || addsUp || onlyLooks(app, client)) return [check];
       const amount = offered(app, screen.getState(), client, index);
       return [{ ...check, act: { kind: 'change', key, change: { kind: 'pay', amount } } }, check];
     }),

@@ -79,8 +79,8 @@ const HIGH = 42;
 
 /** What every replica shows before the preview has run. A switch's signs count payments. */
 function initialValue(scenario: Scenario): number | null {
-  const { own, settings, key } = lookedAt(scenario);
-  return own === 'payments' ? 0 : (settings.initial[key] ?? null);
+  const { isFlow, settings, key } = lookedAt(scenario);
+  return isFlow ? 0 : (settings.initial[key] ?? null);
 }
 
 /** What each copy shows now, beside its place, on whichever side it hides no other. */
@@ -91,7 +91,7 @@ function boardsOf({ nodes }: MapLayout, scenario: Scenario, now: Previewed | nul
     const at = nodes[host];
     if (!at) return;
     const value = now
-      ? (now.payments?.signs[slot] ?? now.replicas[slot]?.value ?? null)
+      ? (now.flows?.unfinished[slot] ?? now.replicas[slot]?.value ?? null)
       : initialValue(scenario);
     const text = value === null ? '' : count(value);
     const width = 22 + 17 * text.length;

@@ -6,6 +6,7 @@ import { kept } from '../en.ts';
 import type { KeptName } from '../record.ts';
 import { briefly } from './brief.ts';
 import type { Partly } from './partly.ts';
+import type { Terms } from './terms.ts';
 
 interface Brief {
   /** As short as a sign wants it. */
@@ -56,11 +57,12 @@ const BRIEF: Readonly<Record<KeptName, Brief>> = {
   },
 };
 
-export function about(name: KeptName): Partly<Messages> {
-  const it = kept[name];
+export function about(name: KeptName, terms: Terms = {}): Partly<Messages> {
+  const isBare = name === 'board' || name === 'count';
+  const it = { ...kept[name], ...terms, ...(isBare && terms.sign && { sum: terms.sign }) };
   const { sum, one, many } = it;
   const adds = name === 'likes' || name === 'count';
-  const { sign, button, which, let: lets } = BRIEF[name];
+  const { sign, button, which, let: lets, read = 'Look up' } = { ...BRIEF[name], ...terms };
   return {
     map: {
       brief: briefly('differ'),
@@ -75,8 +77,8 @@ export function about(name: KeptName): Partly<Messages> {
     buttons: { payAmount: (p) => button(p.amount) },
     phone: {
       payLabel: (p) => `${p.name}: ${button(p.amount)}`,
-      check: 'Look up',
-      checkLabel: (p) => `${p.name}: Look up`,
+      check: read,
+      checkLabel: (p) => `${p.name}: ${read}`,
       amount: which,
       behindBalance: (p) => `${p.name} was told ${sum(p.balance)}. Show the operations behind it.`,
     },

@@ -6,6 +6,7 @@ import { kept } from '../hi-latn.ts';
 import type { KeptName } from '../record.ts';
 import { briefly } from './brief.ts';
 import type { Partly } from './partly.ts';
+import type { Terms } from './terms.ts';
 
 interface Brief {
   readonly sign: (n: number) => string;
@@ -59,11 +60,12 @@ const BRIEF: Readonly<Record<KeptName, Brief>> = {
   },
 };
 
-export function about(name: KeptName): Partly<Messages> {
-  const it = kept[name];
+export function about(name: KeptName, terms: Terms = {}): Partly<Messages> {
+  const isBare = name === 'board' || name === 'count';
+  const it = { ...kept[name], ...terms, ...(isBare && terms.sign && { sum: terms.sign }) };
   const adds = name === 'likes' || name === 'count';
   const { sum, one, many } = it;
-  const { sign, button, which, let: lets } = BRIEF[name];
+  const { sign, button, which, let: lets, read = 'Dekhiye' } = { ...BRIEF[name], ...terms };
   return {
     map: {
       brief: briefly('alag'),
@@ -78,8 +80,8 @@ export function about(name: KeptName): Partly<Messages> {
     buttons: { payAmount: (p) => button(p.amount) },
     phone: {
       payLabel: (p) => `${p.name}: ${button(p.amount)}`,
-      check: 'Dekhiye',
-      checkLabel: (p) => `${p.name}: Dekhiye`,
+      check: read,
+      checkLabel: (p) => `${p.name}: ${read}`,
       amount: which,
       behindBalance: (p) =>
         `${p.name} ko ${sum(p.balance)} bataya gaya. Iske peeche ke operations dikhaiye.`,

@@ -70,6 +70,19 @@ export const text = {
   'reading.page-refused': 'Edits refused',
 
   // Map: places, people, services, stages and calls.
+  'person.sunita': 'Sunita',
+  'person.arjun': 'Arjun',
+  'person.farah': 'Farah',
+  'person.imran': 'Imran',
+  'person.priya': 'Priya',
+  'person.joseph': 'Joseph',
+  'person.fan-mumbai-#': 'Mumbai’s fan #',
+  'person.buyer-mumbai-#': 'Mumbai’s buyer #',
+  'person.fan-delhi-#': 'Delhi’s fan #',
+  'person.buyer-delhi-#': 'Delhi’s buyer #',
+  'person.fan-bengaluru-#': 'Bengaluru’s fan #',
+  'person.buyer-bengaluru-#': 'Bengaluru’s buyer #',
+  'value.likes.likes': '♥ #',
 
   // Claims.
   'claim.likes-answered': 'Likes answered in time, in every city',

@@ -68,6 +68,19 @@ export const text = {
   'reading.page-refused': 'Edits mana',
 
   // Map: places, people, services, stages and calls.
+  'person.sunita': 'Sunita',
+  'person.arjun': 'Arjun',
+  'person.farah': 'Farah',
+  'person.imran': 'Imran',
+  'person.priya': 'Priya',
+  'person.joseph': 'Joseph',
+  'person.fan-mumbai-#': 'Mumbai fan #',
+  'person.buyer-mumbai-#': 'Mumbai customer #',
+  'person.fan-delhi-#': 'Delhi fan #',
+  'person.buyer-delhi-#': 'Delhi customer #',
+  'person.fan-bengaluru-#': 'Bengaluru fan #',
+  'person.buyer-bengaluru-#': 'Bengaluru customer #',
+  'value.likes.likes': '♥ #',
 
   // Claims.
   'claim.likes-answered': 'Likes jinka jawab time par mila, har sheher mein',

@@ -68,6 +68,19 @@ export const text = {
   'reading.page-refused': 'बदलाव मना',
 
   // Map: places, people, services, stages and calls.
+  'person.sunita': 'सुनीता',
+  'person.arjun': 'अर्जुन',
+  'person.farah': 'फ़राह',
+  'person.imran': 'इमरान',
+  'person.priya': 'प्रिया',
+  'person.joseph': 'जोसेफ़',
+  'person.fan-mumbai-#': 'मुंबई फ़ैन #',
+  'person.buyer-mumbai-#': 'मुंबई ग्राहक #',
+  'person.fan-delhi-#': 'दिल्ली फ़ैन #',
+  'person.buyer-delhi-#': 'दिल्ली ग्राहक #',
+  'person.fan-bengaluru-#': 'बेंगलुरु फ़ैन #',
+  'person.buyer-bengaluru-#': 'बेंगलुरु ग्राहक #',
+  'value.likes.likes': '♥ #',
 
   // Claims.
   'claim.likes-answered': 'लाइक जिनका जवाब समय पर मिला, हर शहर में',

@@ -57,6 +57,16 @@ export const text = {
     'An announcement was confirmed, and then overwritten by one that did not know of it.',
 
   // Map: places, people, services, stages and calls.
+  'person.announcer': 'Announcer',
+  'person.churchgate-#': 'Passenger # at Churchgate',
+  'person.mumbai-central-#': 'Passenger # at Mumbai Central',
+  'person.dadar-#': 'Passenger # at Dadar',
+  'person.andheri-#': 'Passenger # at Andheri',
+  'person.borivali-#': 'Passenger # at Borivali',
+  'value.boards.expected': '# min',
+  'write.boards.expected': 'Announce # min',
+  'read.boards.expected': 'Look up',
+  'noun.boards.expected': 'announcement|announcements',
 
   // Claims.
   'claim.whole-cp-answered': 'CP, no partition: reads answered',

@@ -57,6 +57,16 @@ export const text = {
     'Announcement confirm hui, phir use aisi announcement ne mita diya jise uska pata nahi tha.',
 
   // Map: places, people, services, stages and calls.
+  'person.announcer': 'Announcer',
+  'person.churchgate-#': 'Churchgate passenger #',
+  'person.mumbai-central-#': 'Mumbai Central passenger #',
+  'person.dadar-#': 'Dadar passenger #',
+  'person.andheri-#': 'Andheri passenger #',
+  'person.borivali-#': 'Borivali passenger #',
+  'value.boards.expected': '# min',
+  'write.boards.expected': 'Announce # min',
+  'read.boards.expected': 'Dekhiye',
+  'noun.boards.expected': 'announcement|announcements',
 
   // Claims.
   'claim.whole-cp-answered': 'CP, bina partition: reads jinka jawab mila',

@@ -54,6 +54,16 @@ export const text = {
     'घोषणा पक्की हुई, फिर उसे ऐसी घोषणा ने मिटा दिया जिसे उसका पता नहीं था।',
 
   // Map: places, people, services, stages and calls.
+  'person.announcer': 'अनाउंसर',
+  'person.churchgate-#': 'चर्चगेट यात्री #',
+  'person.mumbai-central-#': 'मुंबई सेंट्रल यात्री #',
+  'person.dadar-#': 'दादर यात्री #',
+  'person.andheri-#': 'अंधेरी यात्री #',
+  'person.borivali-#': 'बोरीवली यात्री #',
+  'value.boards.expected': '# मिनट',
+  'write.boards.expected': '# मिनट अनाउंस',
+  'read.boards.expected': 'देखिए',
+  'noun.boards.expected': 'अनाउंसमेंट',
 
   // Claims.
   'claim.whole-cp-answered': 'CP, बिना partition: read जिनका जवाब मिला',

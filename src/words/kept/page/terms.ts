@@ -1,0 +1,24 @@
+/** What a system's text calls the value of a key, a change of it, and the buttons that read and write it. */
+import { count } from '../../format.ts';
+
+/** `#` stands for the number; `one|other` gives two forms. */
+export type TermTemplates = Readonly<
+  Partial<Record<'value' | 'write' | 'read' | 'noun', string | undefined>>
+>;
+
+const counted = (template: string) => (n: number) =>
+  template
+    .split('|')
+    .at(n === 1 ? 0 : -1)!
+    .replace('#', count(n));
+
+export function termsOf({ value, write, read, noun }: TermTemplates) {
+  return {
+    ...(value && { sign: counted(value) }),
+    ...(write && { button: counted(write) }),
+    ...(read && { read }),
+    ...(noun && { one: counted(noun)(1), many: counted(noun)(2) }),
+  };
+}
+
+export type Terms = ReturnType<typeof termsOf>;
