@@ -14,7 +14,7 @@ const folder = mkdtempSync(join(tmpdir(), 'cap-local-system-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 async function reportOf(...options: string[]): Promise<Report> {
-  const { text } = (await simulate([...options, '--until', '2.5s', '--json'])) as Finding;
+  const { text } = (await simulate([...options, '--until', '5s', '--json'])) as Finding;
   return { ...(JSON.parse(text) as Report), wallMs: 0 };
 }
 

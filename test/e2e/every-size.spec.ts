@@ -219,7 +219,7 @@ test.describe('at every size', () => {
           { ...runOf('ap'), scenario: scenario.name, interventions: [] },
           3_000_000,
         );
-        await expect(page.locator('.story')).toBeVisible();
+        await expect(page.locator('.system-story')).toBeVisible();
         found.push(...(await atEverySize(page, scenario.name)));
         await openPanel(page, 'system');
         found.push(...(await atEverySize(page, `${scenario.name}, its panel`)));

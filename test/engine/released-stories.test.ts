@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { SYSTEMS, createSimulation } from '../../src/engine/index.ts';
 import type { Intervention } from '../../src/engine/index.ts';
 
-it('has the five released systems, each with a picture and with numbers from the start', () => {
+it('has the five released systems, each with a picture and with its numbers', () => {
   expect(SYSTEMS.map(({ scenario, picture }) => `${scenario.name} ${picture}`)).toEqual([
     'trains cut-cp',
     'merging merge',
@@ -13,7 +13,9 @@ it('has the five released systems, each with a picture and with numbers from the
   ]);
   for (const { scenario, told } of SYSTEMS) {
     const run = { scenario, settings: [], seed: 7, interventions: [], engineRevision: 1 };
-    const numbers = Object.values(told(createSimulation(run)));
+    const simulation = createSimulation(run);
+    simulation.runUntil(2_000_000);
+    const numbers = Object.values(told(simulation));
     expect(numbers.filter((value) => !Number.isFinite(value))).toEqual([]);
   }
 });

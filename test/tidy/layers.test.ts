@@ -73,7 +73,7 @@ const SEES: Readonly<Record<string, readonly string[]>> = {
     ...NOTES,
     'valibot',
   ],
-  'engine/scenario/library': [MODEL, ...SHARED, 'engine/systems/trains/scenario.ts'],
+  'engine/scenario/library': [MODEL, ...SHARED, 'engine/systems'],
   'engine/laboratory': [
     MODEL,
     ...['history', 'measure', 'scenario', 'scenario/library'].map((folder) => `engine/${folder}`),

@@ -1,7 +1,13 @@
 /** Every try of every built-in system, played by the application without a page. */
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
-import { BUILT_IN_SYSTEMS, endingOf, loadText, valuesOf } from '../../src/engine/internal.ts';
+import {
+  BUILT_IN_SYSTEMS,
+  endingOf,
+  loadText,
+  readingsForEndings,
+  valuesOf,
+} from '../../src/engine/internal.ts';
 import type { SystemRecord, Try } from '../../src/engine/internal.ts';
 import { createScreen } from '../../src/ui/base/screen.ts';
 import { filled } from '../../src/ui/base/system.ts';
@@ -58,8 +64,10 @@ describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
 
     const simulation = createSimulation(run);
     simulation.runUntil(playhead);
-    const values = valuesOf(system.readings, simulation);
     const text = await loadText(system.scenario.name, 'en');
+    const names = readingsForEndings(system, one, text);
+    const readings = Object.fromEntries(names.map((name) => [name, system.readings[name]!]));
+    const values = valuesOf(readings, simulation);
     const ending = endingOf(system, one, values)
       .map((key) => filled(text[key]!, system.readings, values))
       .join(' ');

@@ -42,6 +42,8 @@ export interface ModelCard {
   readonly loss: number;
   /** The pair delays are those the source tells: the network is a built-in one, unchanged. */
   readonly fromEpisode: boolean;
+  /** The cables are those of the map of India, unchanged. */
+  readonly hasIndiaCables: boolean;
 }
 
 export function modelCard(scenario: Scenario): ModelCard {
@@ -64,6 +66,7 @@ export function modelCard(scenario: Scenario): ModelCard {
     detectionDelay: scenario.detectionDelay,
     loss: Math.max(0, ...scenario.fibres.map(({ loss }) => loss ?? 0)),
     fromEpisode: JSON.stringify(builtIn('mumbai')?.fibres) === JSON.stringify(scenario.fibres),
+    hasIndiaCables: JSON.stringify(builtIn('india')?.fibres) === JSON.stringify(scenario.fibres),
   };
 }
 

@@ -9,7 +9,8 @@ import { OTHER_BANKS } from './claims.ts';
 import { CUT } from './scenario.ts';
 
 const timedOut = { operation: 'write', outcome: 'unknown' } as const;
-const bystanders = { key: OTHER_BANKS, payee: OTHER_BANKS, from: 'partition' } as const;
+/** From the switch's first timeout on. */
+const bystanders = { key: OTHER_BANKS, payee: OTHER_BANKS, from: CUT.from + ms(6000) } as const;
 
 export const STORY_READINGS: Readings = {
   payments: { measure: 'requests', operation: 'write', unit: 'count' },

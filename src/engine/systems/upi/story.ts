@@ -39,7 +39,12 @@ export const STORY_READINGS: Readings = {
   'money-lost': { op: 'minus', of: [0, { measure: 'moneyCreated' }], unit: 'rupees' },
   'meera-balance': balanceOf('meera'),
   'divya-balance': balanceOf('divya'),
-  'resolution-time': { measure: 'resolutionTime', ...payments, unit: 'ms' },
+  'resolution-time': {
+    measure: 'resolutionTime',
+    ...payments,
+    client: ['meera', 'kabir', 'divya'],
+    unit: 'ms',
+  },
 };
 
 /** None of them holds while a bank is down. */

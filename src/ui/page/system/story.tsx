@@ -24,7 +24,7 @@ export function Story() {
   if (!says || !system) return null;
   const { tries = [] } = system.record;
   return (
-    <section className="story" aria-label={says.tries}>
+    <section className="system-story" aria-label={says.tries}>
       <button
         type="button"
         className="story-name"
@@ -74,7 +74,10 @@ function CurrentTry({ says, tries }: Props) {
         aria-label={canSkip ? says.skip : says.showThis({ title })}
         onClick={() => (canSkip ? hurry(shell.app) : show(shell, one))}
       >
-        {canSkip ? says.skip : says.show}
+        <span className="only-wide">{canSkip ? says.skip : says.show}</span>
+        <span className="only-phone" aria-hidden="true">
+          »
+        </span>
       </button>
       {tries.length > 1 && (
         <button
@@ -107,9 +110,9 @@ function TryCaption({ says, tries }: Props) {
     const next = tries[tries.findIndex(({ id }) => id === ended) + 1];
     const press = (): void => {
       // This button is about to go, and the focus would go with it.
+      document.querySelector<HTMLElement>('.story-name')?.focus();
       if (next) show({ app, screen }, next);
       else app.actions.openPanel('systems');
-      if (next) document.querySelector<HTMLElement>('.story-name')?.focus();
     };
     const name = `${label}: ${next ? titleOf(system?.text, next.id) : says.all}`;
     screen.setState({ captionButton: { label, name, press } });

@@ -19,7 +19,6 @@ export function ModelCardPanel({ inside }: InsideView) {
     useShallow((state) => [state.scenario, state.slice.operations]),
   );
   const card = useMemo(() => modelCard(scenario), [scenario]);
-  const isIndia = useApp(({ run }) => run.scenario === 'india' || run.scenario === 'india-dc-cut');
   const words = inside.modelCard;
   const left = [
     ...(card.disk ? [] : [words.left.disk]),
@@ -45,7 +44,7 @@ export function ModelCardPanel({ inside }: InsideView) {
         heads={[words.delay, words.amount, words.source]}
         rows={delayRows(inside, card, operations)}
       />
-      {isIndia && <p className="second">{words.india}</p>}
+      {card.hasIndiaCables && <p className="second">{words.india}</p>}
       <h3>{words.networkLeftOut}</h3>
       <Points points={left} />
     </Panel>

@@ -1,0 +1,142 @@
+/** Every system in the list, on a laptop and on a phone: each try to its ending, beside the same dashboard. */
+import type { Page } from '@playwright/test';
+import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
+import type { SystemText } from '../../src/engine/internal.ts';
+import { en as says } from '../../src/words/gallery/en.ts';
+import { findings, withAxe } from './steps/axe.ts';
+import { ROWS, dashboard, row } from './steps/dashboard.ts';
+import * as on from './steps/page.ts';
+import { expect, test } from './steps/test.ts';
+
+const LAPTOP = { width: 1280, height: 720 };
+const PHONE = { width: 360, height: 640 };
+
+/** The parts of the page: those over the map, and those of the column. */
+const PARTS = '.system-story, .map [data-map-overlay], .map .corner, .side > *, .bar';
+
+/** Each part that covers another, reaches beyond the window, or has text that does not fit it. */
+const overlaps = (page: Page): Promise<string[]> =>
+  page.locator(PARTS).evaluateAll((all) => {
+    const parts = all
+      .filter((part) => part.checkVisibility({ visibilityProperty: true }))
+      .map((part) => ({
+        part,
+        name: part.getAttribute('class'),
+        box: part.getBoundingClientRect(),
+      }))
+      .filter(({ box }) => box.width > 1 && box.height > 1);
+    return parts.flatMap(({ part, name, box }, i) => [
+      ...(box.left < -1 ||
+      box.right > innerWidth + 1 ||
+      box.top < -1 ||
+      box.bottom > innerHeight + 1
+        ? [`${name} leaves the window`]
+        : []),
+      ...(part.matches('.caption, .system-story') &&
+      (part.scrollHeight > box.height + 3 || part.scrollWidth > box.width + 1)
+        ? [`${name} overflows`]
+        : []),
+      ...parts
+        .slice(i + 1)
+        .filter((other) => !part.contains(other.part))
+        .filter(
+          (other) =>
+            Math.min(box.right, other.box.right) - Math.max(box.left, other.box.left) > 1 &&
+            Math.min(box.bottom, other.box.bottom) - Math.max(box.top, other.box.top) > 1,
+        )
+        .map((other) => `${name} overlaps ${other.name}`),
+    ]);
+  });
+
+/** Ends at the laptop's size. */
+async function expectWholePage(page: Page, when: string): Promise<void> {
+  for (const size of [PHONE, LAPTOP]) {
+    await page.setViewportSize(size);
+    const where = `${when}, ${size.width} px wide`;
+    await expect(page.getByRole('dialog'), where).toHaveCount(0);
+    await expect(dashboard({ page }), where).toBeInViewport({ ratio: 0.99 });
+    for (const name of ROWS) await expect(row({ page }, name), where).toBeVisible();
+    await expect.poll(() => overlaps(page), { message: where }).toEqual([]);
+  }
+}
+
+/** Matches a template, whatever its readings are. */
+const pattern = (template: string): string =>
+  template
+    .split(/\{[^}]*\}/)
+    .map((part) => part.replaceAll(/[$()*+.?[\\\]^|]/g, '\\$&').replaceAll(/\s/g, '\\s'))
+    .join('[^{}—]+');
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+for (const { scenario, tries = [], endings = [] } of BUILT_IN_SYSTEMS) {
+  test(`${scenario.name}: each try reaches its ending, and nothing covers the dashboard`, async ({
+    page,
+  }) => {
+    test.slow();
+    const { text } = (await import(`../../src/engine/systems/${scenario.name}/text/en.ts`)) as {
+      text: SystemText;
+    };
+    const story = page.getByRole('region', { name: says.tries });
+    const skip = story.getByRole('button', { name: says.skip });
+    const next = on.caption({ page }).getByRole('button', { name: /^Next: / });
+
+    await page.goto('./?systems');
+    await page.getByRole('dialog').getByRole('button', { name: text['name']! }).click();
+    await expect(
+      story.getByRole('button', { name: says.ofSystem({ name: text['name']! }) }),
+    ).toBeVisible();
+    await expectWholePage(page, 'at the start');
+
+    for (const [index, one] of tries.entries()) {
+      const title = text[`try.${one.id}`]!;
+      const start =
+        index === 0 ? story.getByRole('button', { name: says.showThis({ title }) }) : next;
+      await expect(start).toHaveAccessibleName(new RegExp(`: ${pattern(title)}$`));
+      await start.click();
+      await expect(skip).toBeVisible();
+      await expect(async () => {
+        // It goes by itself when the try ends.
+        await skip.evaluateAll((buttons) =>
+          buttons.forEach((button) => (button as HTMLElement).click()),
+        );
+        await expect(next).toBeVisible({ timeout: 250 });
+      }).toPass({ intervals: [50], timeout: 90_000 });
+      const possible = [...(one.endings ?? []), ...endings].map(({ say }) => pattern(text[say]!));
+      await expect(on.caption({ page })).toHaveText(new RegExp(`^(${possible.join('|')})`));
+      await expectWholePage(page, `after ${one.id}`);
+    }
+
+    await withAxe(page);
+    expect(await findings(page)).toEqual([]);
+  });
+}
+
+test('a phone reaches the tries by one button, and Back closes their panel @touch', async ({
+  page,
+}) => {
+  const { text } = await import('../../src/engine/systems/trains/text/en.ts');
+  await page.setViewportSize(PHONE);
+  const fetched = page.waitForResponse(/\/system-panel-[^/]*\.js/);
+  await page.goto('./?systems');
+  // What a system needs is fetched while the gallery is read.
+  await fetched;
+  await on.rowOf({ page }, text.name).click();
+  const opener = on.button({ page }, says.ofSystem(text));
+  const panel = page.getByRole('dialog', { name: text.name });
+  await opener.click();
+  await on.button({ page }, says.showThis({ title: text['try.wait'] })).click();
+  await expect(panel).toHaveCount(0);
+  await expect(page.locator('.look-here')).toBeVisible();
+  await expect(page.locator('.phone-row[data-client=kabir]')).toBeInViewport({ ratio: 0.9 });
+  await expect(on.caption({ page })).toHaveText(/^The minority side was unavailable: [1-9]/, {
+    timeout: 60_000,
+  });
+  await opener.click();
+  await expect(panel.locator('.system-end')).toHaveText(/^The minority side was unavailable/);
+  await withAxe(page);
+  expect(await findings(page)).toEqual([]);
+  await page.goBack();
+  await expect(panel).toHaveCount(0);
+  await expect(opener).toBeVisible();
+});
