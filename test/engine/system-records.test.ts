@@ -8,7 +8,9 @@ import { TRAINS } from '../../src/engine/systems/trains/index.ts';
 
 /** Each reference that leads nowhere. */
 function missingIn(system: SystemRecord, text: SystemText): string[] {
-  const { scenario, tries = [], scoreboard = [], choices = [], views = [], grid } = system;
+  const { scenario, tries = [], views = [], grid } = system;
+  const scoreboard = [system, ...views].flatMap((one) => one.scoreboard ?? []);
+  const choices = [system, ...views].flatMap((one) => one.choices ?? []);
   const endings = [system, ...tries].flatMap((one) => one.endings ?? []);
   const steps = tries.flatMap((one) => one.steps);
   const keys = Object.keys(text);
@@ -47,7 +49,8 @@ function missingIn(system: SystemRecord, text: SystemText): string[] {
         ...readingsOfConditions(conditions),
         ...[...scoreboard, ...system.claims].map(({ reading }) => reading),
         ...(grid?.cell ?? []),
-        ...after('reading.'),
+        ...scoreboard.flatMap(({ related = [] }) => related),
+        ...after('reading.').map((key) => key.split('.')[0]!),
       ],
       Object.keys(system.readings),
     ],
@@ -55,7 +58,7 @@ function missingIn(system: SystemRecord, text: SystemText): string[] {
     [
       'strategy',
       [
-        ...choices,
+        ...choices.filter((choice) => !['cp', 'ap', 'tunable', 'default'].includes(choice)),
         ...steps.flatMap(({ action }) => (action?.kind === 'strategy' ? [action.name] : [])),
       ],
       Object.keys(scenario.strategies ?? {}),

@@ -29,6 +29,7 @@ const OF_PROTOCOLS = [
 ];
 const CHECKERS = ['engine/checker', 'engine/checker/search', 'engine/checker/weak'];
 const OF_SCREEN = [
+  INTERNAL,
   'atlas',
   'words',
   'words/inside/en',
@@ -73,7 +74,7 @@ const SEES: Readonly<Record<string, readonly string[]>> = {
     ...NOTES,
     'valibot',
   ],
-  'engine/scenario/library': [MODEL, ...SHARED, 'engine/systems'],
+  'engine/scenario/library': [MODEL, ...SHARED, 'engine/systems/index.ts'],
   'engine/laboratory': [
     MODEL,
     ...['history', 'measure', 'scenario', 'scenario/library'].map((folder) => `engine/${folder}`),
