@@ -3,6 +3,7 @@ import { CLI_WORDS } from '../words/cli/index.ts';
 import { check, checkUsage } from './check.ts';
 import { languageOf, simulateUsage } from './options.ts';
 import { scenarioJsonSchema } from './schema.ts';
+import { systemJsonSchema } from './system-schema.ts';
 import { simulate } from './simulate.ts';
 import { swarm, swarmUsage } from './swarm.ts';
 import { systems, systemsUsage } from './systems.ts';
@@ -17,7 +18,8 @@ export interface Command {
 
 export const isHelp = (word: string): boolean => word === '--help' || word === '-h';
 
-const schemaUsage = (invocation: Invocation): string => `${invocation('schema')} [--help]`;
+const schemaUsage = (invocation: Invocation): string =>
+  `${invocation('schema')} [--system] [--help]`;
 
 export const COMMANDS = {
   simulate: { usage: simulateUsage, run: simulate },
@@ -26,8 +28,10 @@ export const COMMANDS = {
   systems: { usage: systemsUsage, run: systems },
   schema: {
     usage: schemaUsage,
-    run: (argv, invocation) =>
-      Promise.resolve(argv.some(isHelp) ? `${schemaUsage(invocation)}\n` : scenarioJsonSchema()),
+    run: (argv, invocation) => {
+      if (argv.some(isHelp)) return Promise.resolve(`${schemaUsage(invocation)}\n`);
+      return Promise.resolve(argv.includes('--system') ? systemJsonSchema() : scenarioJsonSchema());
+    },
   },
 } satisfies Record<string, Command>;
 

@@ -9,7 +9,7 @@ import {
   withPlainTimes,
 } from '../engine/index.ts';
 import type { Micros, Run, Scenario } from '../engine/index.ts';
-import { builtInSystem, COMMON_READINGS, expandCrowd } from '../engine/internal.ts';
+import { builtInSystem, systemOf, COMMON_READINGS, expandCrowd } from '../engine/internal.ts';
 import type { Readings } from '../engine/internal.ts';
 import { ChromeTrace } from '../records/chrome-trace.ts';
 import { runText } from '../records/run-histories.ts';
@@ -129,7 +129,7 @@ function chosenRun(what: string, options: SimulateOptions, words: CliWords): Cho
   const warnings = warningsOf(run, scenario.value, end, options, source, words);
   const all = {
     ...COMMON_READINGS,
-    ...(source.system ?? builtInSystem(scenario.value.name))?.readings,
+    ...(systemOf(run.scenario)?.record ?? builtInSystem(scenario.value.name))?.readings,
   };
   const known = Object.keys(all);
   const names = options.readings?.map((name) => choice(words, '--readings', name, known)) ?? known;

@@ -2,12 +2,9 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { builtIn, builtInName, ENGINE_REVISION, resolveScenario } from '../engine/index.ts';
 import type { Micros, Problem, Run } from '../engine/index.ts';
-import { isSystem } from '../engine/internal.ts';
-import type { SystemRecord } from '../engine/internal.ts';
 import { decoded } from '../files/decode.ts';
-import { BYTES_MAX, TOO_LONG, lineOfField, readRunFile } from '../files/run-file.ts';
+import { BYTES_MAX, TOO_LONG, firstRun, lineOfField, readRunFile } from '../files/run-file.ts';
 import type { RunFile } from '../files/run-file.ts';
-import { readSystemFile } from '../files/system-file.ts';
 import { doubtsOfText } from '../files/doubts.ts';
 import { decodeLink } from '../share/link.ts';
 import type { CliWords } from '../words/cli/index.ts';
@@ -23,8 +20,6 @@ export interface Warning {
 
 export interface Source {
   readonly run: Run;
-  /** Of a system's file; the run is that of its scenario. */
-  readonly system?: SystemRecord;
   /** Of the text itself. */
   readonly warnings: readonly Warning[];
   /** The moment at which it was saved; 0 = it is a beginning. */
@@ -35,14 +30,6 @@ export interface Source {
    */
   readonly place: (run: Run, path: string) => string;
 }
-
-const firstRun = (scenario: Run['scenario']): Run => ({
-  scenario,
-  settings: [],
-  seed: 1,
-  interventions: [],
-  engineRevision: ENGINE_REVISION,
-});
 
 export function sourceRun(what: string, words: CliWords): Source {
   const nowhere = { saved: 0, warnings: [], place: () => '' };
@@ -91,24 +78,11 @@ function refusal(path: string, words: CliWords, problems: readonly Problem[]): U
   return new UsageError(first, others);
 }
 
-function fileRun(path: string, words: CliWords): Source {
+export function fileRun(path: string, words: CliWords): Source {
   const text = textOf(path, words);
   const read = readRunFile(text);
   if (read.ok) return sourceOf(path, words, read.file);
-  if (isSystem(read.data)) return systemSource(path, words, text);
   throw refusal(path, words, [read.problem, ...(read.others ?? [])]);
-}
-
-export function systemSource(
-  path: string,
-  words: CliWords,
-  text = textOf(path, words),
-): Source & { readonly system: SystemRecord } {
-  const read = readSystemFile(text);
-  if (!read.ok) throw refusal(path, words, [read.problem]);
-  const { system, json } = read.value;
-  const run = firstRun(system.scenario);
-  return { ...sourceOf(path, words, { run, playhead: null, json }), system };
 }
 
 function sourceOf(path: string, words: CliWords, file: RunFile): Source {

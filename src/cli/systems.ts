@@ -1,20 +1,28 @@
 /** `systems`: what each system claims to show, beside what its runs come to. */
 import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { BUILT_IN_SYSTEMS, loadText, releasedUnit, runName } from '../engine/internal.ts';
+import {
+  BUILT_IN_SYSTEMS,
+  loadText,
+  systemOf,
+  textIn,
+  releasedUnit,
+  runName,
+} from '../engine/internal.ts';
 import type { Borne, Claim } from '../engine/index.ts';
 import type { SystemRecord, SystemText } from '../engine/internal.ts';
 import { systemText } from '../files/system-file.ts';
+import { LANGUAGES } from '../share/link.ts';
 import { CLI_WORDS } from '../words/cli/index.ts';
 import type { CliWords } from '../words/cli/index.ts';
 import { choice, languageOf, optionError, whole } from './options.ts';
-import { systemSource } from './source.ts';
+import { fileRun } from './source.ts';
 import { claimsOf } from './systems-runs.ts';
 import { NPM_RUN, UsageError } from './usage.ts';
 import type { Finding, Invocation } from './usage.ts';
 
 export const systemsUsage = (invocation: Invocation): string =>
-  `${invocation('systems')} [NAME | file.json] [--runs N] [--from SEED] [--print] [--json] [--lang en|hi-Latn|hi] [--help]`;
+  `${invocation('systems')} [NAME | file.json] [--runs N] [--from SEED] [--print [--all-languages]] [--json] [--lang en|hi-Latn|hi] [--help]`;
 
 const RUNS = 20;
 const RUNS_MAX = 100_000;
@@ -46,27 +54,38 @@ export async function systems(
   const [what] = positionals;
   const isFile =
     what !== undefined && !names.includes(what) && (existsSync(what) || /[./\\]/.test(what));
-  const file = isFile ? systemSource(what, words) : null;
+  const file = isFile ? fileRun(what, words) : null;
+  const own = file && systemOf(file.run.scenario);
+  if (file && !own) throw new UsageError(words.usage.noClaims({ path: what! }));
   const asked = file || what === undefined ? null : choice(words, 'systems', what, names);
-  const chosen = file
-    ? [file.system]
+  const chosen = own
+    ? [own.record]
     : BUILT_IN_SYSTEMS.filter(({ scenario }) => asked === null || scenario.name === asked);
   const warnings = file?.warnings.map(({ place, text }) =>
     words.warnings.line({ text: place + text }),
   );
   const complaint = warnings?.join('\n') || null;
+  const isBuiltIn = !own || own.builtIn !== undefined;
+  const textOf = async ({ scenario, text }: SystemRecord, one: typeof language) =>
+    isBuiltIn ? loadText(own?.builtIn ?? scenario.name, one) : textIn(text, one);
+  if (values['all-languages'] && !values.print) throw new UsageError(words.usage.printsSystem);
   if (values.print) {
     if (what === undefined || (values.runs ?? values.from) !== undefined)
       throw new UsageError(words.usage.printsSystem);
-    return { text: systemText(chosen[0]!), code: 0, complaint };
+    const languages = values['all-languages'] ? LANGUAGES : [language];
+    const texts = languages.map(async (one) => [one, await textOf(chosen[0]!, one)] as const);
+    const text = chosen[0]!.text ?? (isBuiltIn ? Object.fromEntries(await Promise.all(texts)) : {});
+    return {
+      text: systemText({ ...chosen[0]!, ...(Object.keys(text).length > 0 && { text }) }),
+      code: 0,
+      complaint,
+    };
   }
-  if (file?.system.claims.length === 0) throw new UsageError(words.usage.noClaims({ path: what! }));
+  if (own?.record.claims.length === 0) throw new UsageError(words.usage.noClaims({ path: what! }));
   const rows: Row[] = [];
   for (const system of chosen) {
     const { name } = system.scenario;
-    const text = file
-      ? { ...system.text?.en, ...system.text?.[language] }
-      : await loadText(name, language);
+    const text = await textOf(system, language);
     for (const { claim, borne } of await claimsOf(system, from, runs)) {
       const { id, range, mean } = claim;
       rows.push({
@@ -112,6 +131,7 @@ function parsed(argv: readonly string[], words: CliWords) {
         from: { type: 'string' },
         lang: { type: 'string' },
         print: { type: 'boolean' },
+        'all-languages': { type: 'boolean' },
         json: { type: 'boolean' },
         help: { type: 'boolean', short: 'h' },
       },

@@ -197,15 +197,8 @@ export { scenesOf, withSeed } from './lesson/scenes.ts';
 export type { LessonPart, Scene, Sitting } from './lesson/scenes.ts';
 export { READINGS, readingOf } from './lesson/names.ts';
 export type { Reading, ReadingKind, ReadingUnit } from './lesson/names.ts';
-export {
-  OUTCOMES,
-  allMet,
-  isMet,
-  isNamed,
-  isReached,
-  readingsFor,
-  readingsIn,
-} from './lesson/conditions.ts';
+export { OUTCOMES, allMet, isMet, isNamed, readingsIn } from './reading/conditions.ts';
+export { isReached, readingsFor } from './lesson/goals.ts';
 export { cellsOf, conductIn, isAlike, withSettings } from './lesson/rules.ts';
 export type { Conduct } from './lesson/rules.ts';
 export { Reader, markStep, trySpace, walk } from './lesson/walk.ts';

@@ -4,21 +4,30 @@ export type { Readings } from './reading/types.ts';
 export type { FlowsSeen, Link, Trail, TrailCall } from './scenario/flows-seen.ts';
 export { casesOf } from './reading/cases.ts';
 export type { Case, CaseGroup } from './reading/cases.ts';
-export { isMet, readingsIn as readingsOfConditions } from './lesson/conditions.ts';
+export { isMet, readingsIn as readingsOfConditions } from './reading/conditions.ts';
 export { valueAt } from './scenario/assign.ts';
 export type { ScoreboardRow, View } from './systems/controls.ts';
 export { expandCrowd } from './scenario/crowd.ts';
 export { releasedUnit, runName } from './systems/deprecated.ts';
 export { BUILT_IN_SYSTEMS, builtInSystem } from './systems/index.ts';
 export { distinct, measureClaims, runOf } from './systems/runs.ts';
-export { isSystem, parseSystem, respelledSystem } from './systems/schema.ts';
+export { fileOf, scenarioCarrying, systemOf, withRenamedInSystem } from './systems/carried.ts';
+export {
+  isSystem,
+  judgeSystem,
+  ownScenario,
+  respelledSystem,
+  systemSchema,
+  writtenSystem,
+} from './systems/schema.ts';
 export { endingOf, readingsForEndings } from './systems/story.ts';
 export type { Action, Ending, Try } from './systems/story.ts';
 export { startingScenario } from './systems/system.ts';
 export type { Claim, SystemRecord } from './systems/system.ts';
 export { evaluate } from './reading/evaluate.ts';
 export type { NamedReading, Reading, Result } from './reading/types.ts';
-export { PLACEHOLDER, loadText, readingsIn } from './systems/text.ts';
+export { PLACEHOLDER, loadText, readingsIn, textIn } from './systems/text.ts';
 export type { SystemText } from './systems/text.ts';
 export { bankOf } from './data/record.ts';
 export { wishOf } from './model.ts';
+export { isSame } from './scenario/same.ts';

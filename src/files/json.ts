@@ -81,10 +81,14 @@ function plain(text: string): { readonly text: string; readonly deepAt: number |
 /** Where the field begins that this path leads to, or the last one on the way that is there. */
 function offsetOf(root: Node, path: string): number {
   let [node, offset] = [root, root.offset];
-  for (const step of path.split('.')) {
+  const steps = path.split('.');
+  for (const [at, first] of steps.entries()) {
     const names = (node.children ?? []).map(({ type, children }, index) =>
       String(type === 'property' ? children?.[0]?.value : index),
     );
+    // The key of a system's sentence has dots of its own.
+    const rest = steps.slice(at).join('.');
+    const step = names.includes(rest) ? rest : first;
     // A path has the clean spelling, which the text need not have.
     const name = names.includes(step) ? step : matcher(names)(step);
     const part = node.children?.[names.lastIndexOf(name ?? step)];

@@ -1,5 +1,5 @@
 /**
- * A scenario as a file, or a whole run with its settings and hands: the one way in for the page and the
+ * A scenario or a system as a file, or a whole run with its settings and hands: the one way in for the page and the
  * command line. Every problem has its `line`.
  */
 import {
@@ -16,6 +16,15 @@ import {
   withPlainTimes,
 } from '../engine/index.ts';
 import type { Micros, Problem, Run } from '../engine/index.ts';
+import {
+  builtInSystem,
+  BUILT_IN_SYSTEMS,
+  fileOf,
+  isSystem,
+  judgeSystem,
+  respelledSystem,
+  scenarioCarrying,
+} from '../engine/internal.ts';
 import { readJson } from './json.ts';
 import type { Json } from './json.ts';
 import { overlongList } from './overlong.ts';
@@ -59,24 +68,60 @@ export function readRunFile(text: string): ReadRunFile {
   const read = readJson(text);
   if (!read.ok) return read;
   const whole = withoutSchema(read.value.value);
+  if (isSystem(whole)) return readSystem({ ...read.value, value: respelledSystem(whole) });
   const playhead = momentOf(whole);
   const { json, run } = asMeant({
     ...read.value,
     value: playhead === null ? whole : without('playhead', whole),
   });
   if (run.ok) {
+    const carried = carriedProblems(run.value, isRun(json) ? 'scenario.system' : 'system');
+    if (carried.length > 0) return refusal(json, carried);
     const file: RunFile = { run: withPlainTimes(run.value), playhead, json };
     const isMigrated = migratedRun(json.value) !== json.value;
     return { ok: true, file: isMigrated ? { ...file, migrated: true } : file };
   }
-  const located = (problem: Problem): Problem => ({
-    ...problem,
-    parameters: { ...problem.parameters, line: json.lineOf(problem.path) },
-  });
   const others = problemsIn(json).filter(({ path }) => path !== run.problem.path);
-  const problem = located(run.problem);
-  return { ok: false, problem, others: others.map(located), data: json.value };
+  return refusal(json, [run.problem, ...others]);
 }
+
+function refusal(json: Json, problems: readonly Problem[]): ReadRunFile {
+  const [problem, ...others] = problems.map((one) => ({
+    ...one,
+    parameters: { ...one.parameters, line: json.lineOf(one.path) },
+  }));
+  return { ok: false, problem: problem!, others, data: json.value };
+}
+
+function readSystem(json: Json): ReadRunFile {
+  const { system, problems } = judgeSystem(json.value);
+  if (!system) return refusal(json, problems);
+  return { ok: true, file: { run: firstRun(scenarioCarrying(system)), playhead: null, json } };
+}
+
+/** What is wrong with the system that its scenario carries, at `path`. */
+function carriedProblems({ scenario }: Run, path: string): readonly Problem[] {
+  if (typeof scenario === 'string' || scenario.system === undefined) return [];
+  const { system } = scenario;
+  if (typeof system === 'object') {
+    const { problems } = judgeSystem(fileOf(scenario, system));
+    return problems.map((one) => ({
+      ...one,
+      path: `${path}.${one.path.replace(/^scenario\./, '')}`,
+    }));
+  }
+  if (builtInSystem(system)) return [];
+  const choices = BUILT_IN_SYSTEMS.map((one) => one.scenario.name).join(', ');
+  return [{ kind: 'unknown-reference', path, parameters: { what: 'system', id: system, choices } }];
+}
+
+export const firstRun = (scenario: Run['scenario']): Run => ({
+  scenario,
+  settings: [],
+  seed: 1,
+  interventions: [],
+  engineRevision: ENGINE_REVISION,
+});
 
 /** A file that is sound is taken as it is; only one that is not is respelled, and read again. */
 function asMeant(written: Json): { json: Json; run: ReturnType<typeof parseRun> } {
@@ -105,7 +150,7 @@ function problemsIn(json: Json): readonly Problem[] {
 }
 
 /** By `$schema` an editor of code finds what to check the file with: to us it says nothing. */
-export const withoutSchema = (value: unknown): unknown => without('$schema', value);
+const withoutSchema = (value: unknown): unknown => without('$schema', value);
 
 function without(name: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null || !Object.hasOwn(value, name)) return value;
@@ -128,9 +173,7 @@ const isRun = ({ value }: Json): boolean =>
 
 function freshRun({ value }: Json): ReturnType<typeof parseRun> {
   const scenario = parseScenario(value);
-  if (!scenario.ok) return scenario;
-  const run = { settings: [], seed: 1, interventions: [], engineRevision: ENGINE_REVISION };
-  return { ok: true, value: { scenario: scenario.value, ...run } };
+  return scenario.ok ? { ok: true, value: firstRun(scenario.value) } : scenario;
 }
 
 /**

@@ -1,29 +1,42 @@
-/** A system as a file: its scenario with variants, readings and claims. Every problem has its `line`. */
+/** A system as the text of a file. run-file.ts reads it. */
 import { LIMITS } from '../engine/index.ts';
-import type { Parsed } from '../engine/index.ts';
-import { parseSystem, respelledSystem } from '../engine/internal.ts';
+import { writtenSystem } from '../engine/internal.ts';
 import type { SystemRecord } from '../engine/internal.ts';
-import { readJson } from './json.ts';
-import type { Json } from './json.ts';
-import { overlongList } from './overlong.ts';
-import { TOO_LONG, withoutSchema } from './run-file.ts';
 
-export function readSystemFile(text: string): Parsed<{ system: SystemRecord; json: Json }> {
-  const overlong = text.length > LIMITS.text ? TOO_LONG : overlongList(text);
-  if (overlong) return { ok: false, problem: overlong };
-  const read = readJson(text);
-  if (!read.ok) return read;
-  const json = { ...read.value, value: respelledSystem(withoutSchema(read.value.value)) };
-  const system = parseSystem(json.value);
-  if (system.ok) return { ok: true, value: { system: system.value, json } };
-  const { problem } = system;
-  const parameters = { ...problem.parameters, line: json.lineOf(problem.path) };
-  return { ok: false, problem: { ...problem, parameters } };
+const WIDTH = 100;
+/** An item of a list may be this long on one line, so that it can be copied or deleted as a line. */
+const ITEM_WIDTH = 600;
+
+const isGroup = (value: unknown): value is object => typeof value === 'object' && value !== null;
+
+const labelled = (group: object): (readonly [label: string, value: unknown])[] =>
+  Object.entries(group).map(([name, value]) => [
+    Array.isArray(group) ? '' : `${JSON.stringify(name)}: `,
+    value,
+  ]);
+
+function inOneLine(value: unknown): string {
+  if (!isGroup(value)) return JSON.stringify(value);
+  const items = labelled(value).map(([label, item]) => label + inOneLine(item));
+  if (Array.isArray(value)) return `[${items.join(', ')}]`;
+  return items.length === 0 ? '{}' : `{ ${items.join(', ')} }`;
 }
 
-export function systemText({ scenario, variants, readings, claims }: SystemRecord): string {
-  const file = { version: 1, scenario, variants, readings, claims };
-  const indented = `${JSON.stringify(file, null, 2)}\n`;
+function laidOut(value: unknown, indent: string, width: number): string {
+  const line = inOneLine(value);
+  if (!isGroup(value) || line.length <= Math.max(2, width - indent.length)) return line;
+  const inner = `${indent}  `;
+  const items = labelled(value).map(([label, item]) => {
+    const isItem = isGroup(item) && (label === '' ? !('steps' in item) : 'measure' in item);
+    return inner + label + laidOut(item, inner, isItem ? ITEM_WIDTH : WIDTH - label.length);
+  });
+  const [open, close] = Array.isArray(value) ? '[]' : '{}';
+  return `${open}\n${items.join(',\n')}\n${indent}${close}`;
+}
+
+export function systemText(system: SystemRecord): string {
+  const file = writtenSystem(system);
+  const text = `${laidOut(file, '', WIDTH)}\n`;
   // It must stay short enough to be read again.
-  return indented.length <= LIMITS.text ? indented : `${JSON.stringify(file)}\n`;
+  return text.length <= LIMITS.text ? text : `${JSON.stringify(file)}\n`;
 }

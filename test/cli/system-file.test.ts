@@ -1,13 +1,16 @@
 /** A system printed as a file, edited, and run again. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { Ajv2020 } from 'ajv/dist/2020.js';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
 import type { Report } from '../../src/cli/report.ts';
-import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
+import { BUILT_IN_SYSTEMS, loadText, systemOf } from '../../src/engine/internal.ts';
 import { assign } from '../../src/engine/scenario/assign.ts';
 import { TRAINS } from '../../src/engine/systems/trains/index.ts';
-import { readSystemFile, systemText } from '../../src/files/system-file.ts';
+import { readRunFile } from '../../src/files/run-file.ts';
+import { systemText } from '../../src/files/system-file.ts';
+import { decodeLink, encodeLink } from '../../src/share/link.ts';
 import { command, printed } from './command.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -21,22 +24,77 @@ function saved(text: string): string {
   return path;
 }
 
+const TEXT = await loadText('trains', 'en');
+
+/** The record, or the refusal. */
+function readSystemFile(text: string) {
+  const read = readRunFile(text);
+  return read.ok ? systemOf(read.file.run.scenario)?.record : read;
+}
+
+const published = (name: string): string =>
+  readFileSync(new URL(`../../public/${name}.schema.json`, import.meta.url), 'utf8');
+const validate = new Ajv2020({ strict: true, strictTypes: false, strictTuples: false })
+  .addSchema(JSON.parse(published('scenario')) as object, 'scenario.schema.json')
+  .compile(JSON.parse(published('system')) as object);
+
 function edited(changes: Record<string, unknown>): string {
-  const file = JSON.parse(systemText(TRAINS)) as object;
+  const file = JSON.parse(systemText({ ...TRAINS, text: { en: TEXT } })) as object;
   for (const [path, value] of Object.entries(changes)) assign(file, path, value as never);
   return JSON.stringify(file, null, 2);
 }
 
-test.each(BUILT_IN_SYSTEMS)('$scenario.name is read back as it was printed', (system) => {
-  const { scenario, variants, readings, claims } = system;
-  const read = readSystemFile(systemText(system));
-  expect(read.ok ? read.value.system : read).toEqual({ scenario, variants, readings, claims });
+test.each(BUILT_IN_SYSTEMS)('$scenario.name reads back from its file and link', async (system) => {
+  const { name } = system.scenario;
+  const [en, hinglish, hi] = await Promise.all(
+    (['en', 'hi-Latn', 'hi'] as const).map((language) => loadText(name, language)),
+  );
+  const text = systemText({ ...system, text: { en: en!, 'hi-Latn': hinglish!, hi: hi! } });
+  expect(readSystemFile(text)).toEqual({ ...system, text: { en, 'hi-Latn': hinglish, hi } });
+  validate(JSON.parse(text));
+  expect(validate.errors ?? []).toEqual([]);
+
+  // Hindi takes the most bytes.
+  const read = readRunFile(systemText({ ...system, text: { hi: hi! } }));
+  const encoded = read.ok ? encodeLink({ run: read.file.run, playhead: 0 }) : read;
+  const link = encoded.ok ? decodeLink(encoded.value) : encoded;
+  const opened = link.ok ? systemOf(link.value.run.scenario)?.record : link;
+  expect(opened).toEqual({ ...system, text: { hi } });
+});
+
+test('the published schema is what the command prints, and refuses a wrong shape', async () => {
+  expect((await command(['schema', '--system'])).stdout).toBe(published('system'));
+  for (const path of ['tries.0.steps.0.action.kind', 'readings.reads.measure', 'scenario.duration'])
+    expect(validate(JSON.parse(edited({ [path]: 'wrong' }))), path).toBe(false);
+});
+
+test('--print has the language of the command, or all three', async () => {
+  const languages = async (...more: string[]) =>
+    Object.keys(JSON.parse((await command(['systems', 'trains', '--print', ...more])).stdout).text);
+  expect(await languages('--lang', 'hi')).toEqual(['hi']);
+  expect(await languages('--all-languages')).toEqual(['en', 'hi-Latn', 'hi']);
+});
+
+test('every wrong name is reported at once, with its line and the choices', () => {
+  const text = edited({ 'tries.0.host': 'pune', 'text.en': { ...TEXT, 'end.mixed': '{runs}' } });
+  const lineOf = (part: string) => text.split('\n').findIndex((line) => line.includes(part)) + 1;
+  const hosts = TRAINS.scenario.hosts.map(({ id }) => id).join(', ');
+  expect(readSystemFile(text)).toMatchObject({
+    problem: { path: 'tries.0.host', parameters: { line: lineOf('pune'), choices: hosts } },
+    others: [{ path: 'text.en.end.mixed', parameters: { line: lineOf('{runs}'), id: 'runs' } }],
+  });
+});
+
+test('markup, direction marks and the key __proto__ stay text', () => {
+  const name = '<img src=x onerror=alert(1)> \u200fمرحبا';
+  const text = edited({ 'text.en.name': name }).replace('"en": {', '"en": { "__proto__": "x",');
+  expect(readSystemFile(text)).toMatchObject({ text: { en: { name } } });
 });
 
 test('comments, units and letter case give what the clean file gives', () => {
   const typed = edited({ 'readings.north-ok.from': '20.5 s', 'readings.north-ok.measure': 'OK' });
   const read = readSystemFile(`// Mine\n${typed.replace('"claims"', '"Claims"')}`);
-  expect(read.ok ? read.value.system : read).toMatchObject({
+  expect(read).toMatchObject({
     readings: TRAINS.readings,
     claims: TRAINS.claims,
   });
@@ -49,6 +107,45 @@ const POLL = { reading: 'x', equals: 0, every: 1000 };
 
 test.each<[string, string, Record<string, unknown>]>([
   ['unknown-field', 'scenario.colour', { 'scenario.colour': 1 }],
+  ...Object.entries({
+    'choices.0': 'pray',
+    'scoreboard.0.reading': 'runs',
+    'views.0.key': 'runs',
+    'tries.0.view.service': 'runs',
+    'tries.0.steps.0.action.fibres.0': 'rope',
+    'tries.0.steps.1.action.client': 'nobody',
+    'tries.0.steps.1.action.act.key': 'runs',
+    'tries.0.steps.1.say': 'toString',
+    'tries.2.steps.0.action.name': 'pray',
+    'endings.0.if.0.0': 'runs',
+    'endings.0.if.0.2': 'runs',
+    'preview.variant': 'flood',
+    'readings.reads.stage': 'debit',
+    'text.en.name': '{constructor}',
+  }).map(([path, id]): [string, string, Record<string, unknown>] => [
+    'unknown-reference',
+    path,
+    { [path]: id },
+  ]),
+  ['unknown-reference', 'readings.reads.calls', { 'readings.reads.calls': ['take'] }],
+  [
+    'unknown-reference',
+    'grid.rows.0',
+    { grid: { rows: ['x'], columns: ['cut'], cell: ['reads'] } },
+  ],
+  [
+    'unknown-reference',
+    'sliders.0.steps.0.settings',
+    {
+      sliders: [
+        { id: 'a', steps: [{ id: 'b', settings: [{ path: 'hosts.pune.queue', value: 1 }] }] },
+      ],
+    },
+  ],
+  ['contradicts', 'tries.0.steps.1.after', { 'tries.0.steps.0.after': '1 s' }],
+  ['too-large', 'text.en.name', { 'text.en.name': 'x'.repeat(601) }],
+  ['out-of-range', 'text.en.name', { 'text.en.name': '\u001b[2J' }],
+  ['out-of-range', 'text.en.name', { 'text.en.name': 'a\u202eb' }],
   ['wrong-type', 'readings.x.measure', named({ measure: 'speed' })],
   ['missing', 'readings.x.percentile', named({ measure: 'latency' })],
   ['unknown-field', 'readings.x.site', named({ measure: 'stored', site: 'dadar' })],
@@ -96,8 +193,9 @@ test('a printed system measures what the built-in one does', async () => {
 
 test('a new reading is reported by simulate, and a false claim about it fails', async () => {
   const claims = [{ id: 'none', reading: 'x', range: [0, 0] }];
-  const path = saved(edited({ ...named({ measure: 'unanswered' }), claims }));
-  const { readings } = await printed<Report>('simulate', path);
+  const path = saved(edited({ ...named({ measure: 'unanswered' }), claims, freePlay: undefined }));
+  const { readings, link } = await printed<Report>('simulate', path);
+  expect((await printed<Report>('simulate', link!)).readings).toEqual(readings);
   expect(readings['x']).toBeGreaterThan(0);
   const { code, stdout } = await command(['systems', path, '--runs', '1', '--json']);
   expect(JSON.parse(stdout)).toMatchObject([{ id: 'none', mean: readings['x'], holds: false }]);

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { BUILT_IN, ENGINE_REVISION, resolveScenario } from '../../src/engine/index.ts';
 import { BUILT_IN_SYSTEMS, endingOf, loadText, readingsIn } from '../../src/engine/internal.ts';
 import type { SystemRecord, SystemText, Try } from '../../src/engine/internal.ts';
-import { readingsIn as readingsOfConditions } from '../../src/engine/lesson/conditions.ts';
+import { readingsIn as readingsOfConditions } from '../../src/engine/reading/conditions.ts';
 import { TRAINS } from '../../src/engine/systems/trains/index.ts';
 
 /** Each reference that leads nowhere. */

@@ -1,5 +1,5 @@
 /**
- * What strangers send: damaged links, scenario files and histories. Each has its answer, with bounded
+ * What strangers send: damaged links, scenario and system files, and histories. Each has its answer, with bounded
  * work and memory. `npm run prove` tries a million links and a hundred thousand files.
  */
 import { execFile } from 'node:child_process';
@@ -60,12 +60,15 @@ async function fuzzed(reader: ReaderName, inputs: number): Promise<readonly Shar
 
 /** Functions called and blocks entered for one input: a sound scenario takes some ten thousand. */
 const WORK_MAX = 500_000;
+/** A system's scenario is resolved for each variant and strategy, and again in each round of leaving parts out. */
+const SYSTEM_WORK_MAX = 10_000_000;
 /** Bytes kept of all inputs together. */
 const GROWN_MAX = 20_000_000;
 
 test.each([
   ['links', PROVE ? 1_000_000 : 2_000],
   ['scenarios', PROVE ? 50_000 : 250],
+  ['systems', PROVE ? 10_000 : 100],
   ['histories', PROVE ? 50_000 : 500],
 ] as const)('damaged %s, %i: each has its answer, in bounded work', async (reader, inputs) => {
   const shares = await fuzzed(reader, inputs);
@@ -74,7 +77,9 @@ test.each([
   expect(answers.reduce((sum, [, count]) => sum + count, 0)).toBe(inputs);
   for (const { work, grown } of shares) {
     expect(work.most).toBeGreaterThan(1_000);
-    expect(work.most, `seed ${work.seed}`).toBeLessThan(WORK_MAX);
+    expect(work.most, `seed ${work.seed}`).toBeLessThan(
+      reader === 'systems' ? SYSTEM_WORK_MAX : WORK_MAX,
+    );
     expect(grown).toBeLessThan(GROWN_MAX);
   }
 });

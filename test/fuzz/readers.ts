@@ -4,11 +4,16 @@
  */
 import { deflateSync, strToU8 } from 'fflate';
 import * as fc from 'fast-check';
-import { BUILT_IN, LIMITS, createSimulation } from '../../src/engine/index.ts';
+import { BUILT_IN, LIMITS, builtIn, createSimulation } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
+import { loadText, runOf, systemOf, valuesOf } from '../../src/engine/internal.ts';
 import type { Dice } from '../../src/engine/swarm/dice.ts';
 import { drawRun } from '../../src/engine/swarm/draw.ts';
 import { ANYTHING } from '../../src/engine/swarm/profile.ts';
+import { TRAINS } from '../../src/engine/systems/trains/index.ts';
+import { UPI } from '../../src/engine/systems/upi/index.ts';
+import { readJson } from '../../src/files/json.ts';
+import { systemText } from '../../src/files/system-file.ts';
 import { judgeRecord, verdictOf } from '../../src/records/judge.ts';
 import { decompress, fromBase64Url, toBase64Url } from '../../src/share/bytes.ts';
 import { DICTIONARY_1 } from '../../src/share/dictionary.ts';
@@ -123,6 +128,33 @@ const scenarios: Reader = {
   answer: (text, dice) => answerOf(openText(text), dice),
 };
 
+const SYSTEMS = await Promise.all(
+  [TRAINS, UPI].map(async (system) =>
+    systemText({ ...system, text: { en: await loadText(system.scenario.name, 'en') } }),
+  ),
+);
+
+/** As a file, which is refused whole, and inside a link, of which the page takes the parts that fit. */
+const systems: Reader = {
+  damaged: (dice) => {
+    const file = dice.oneOf(SYSTEMS);
+    if (dice.chance(20)) return woundedText(file, dice);
+    const { scenario, ...rest } = JSON.parse(file) as { scenario: unknown };
+    if (dice.chance(30)) return JSON.stringify({ ...rest, scenario: woundedData(scenario, dice) });
+    return JSON.stringify(Object.assign({ scenario }, woundedData(rest, dice)));
+  },
+  answer: (text, dice) => {
+    const json = readJson(text);
+    const { scenario: _, ...system } = {
+      scenario: null,
+      ...(json.ok && (json.value.value as object)),
+    };
+    const record = systemOf({ ...builtIn('trains')!, system })?.record;
+    if (record) valuesOf(record.readings, createSimulation(runOf(record, {}, 1)));
+    return answerOf(openText(text), dice);
+  },
+};
+
 const RECORDED = fc
   .sample(historyArbitrary, { numRuns: 200, seed: 6 })
   .flatMap((history) => NOTATIONS.map((write) => write(history)));
@@ -136,5 +168,5 @@ const histories: Reader = {
   },
 };
 
-export const READERS = { links, scenarios, histories } as const;
+export const READERS = { links, scenarios, systems, histories } as const;
 export type ReaderName = keyof typeof READERS;

@@ -52,3 +52,8 @@ export const key = v.pipe(v.string(), v.regex(/^[A-Za-z0-9][A-Za-z0-9_:-]{0,63}$
 export const text = v.pipe(v.string(), v.maxLength(200));
 export const list = <T extends v.GenericSchema<unknown, unknown>>(item: T, max: number, min = 0) =>
   v.pipe(v.array(item), v.minLength(min, 'some'), v.maxLength(max));
+
+/** An object with the fields of `T`. A field that only the type or only the schema has does not compile. */
+export const fieldsOf = <T>(entries: Entries<T>) =>
+  v.strictObject(entries as v.ObjectEntries) as v.GenericSchema as v.GenericSchema<unknown, T>;
+export type Entries<T> = { readonly [Field in keyof T]-?: v.GenericSchema<unknown, T[Field]> };

@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import { LIMITS } from './limits.ts';
 
 /** The members of valibot's schemas that hold other schemas or fixed words. A pipe has its first item's. */
-type Schema = v.GenericSchema &
+export type Schema = v.GenericSchema &
   (
     | { readonly type: 'strict_object'; readonly entries: Readonly<Record<string, Schema>> }
     | { readonly type: 'variant'; readonly key: string; readonly options: readonly Schema[] }
@@ -150,7 +150,7 @@ function inUnion(options: readonly Schema[], data: unknown): unknown {
   );
 }
 
-function wordsOf(schema: Schema): readonly unknown[] {
+export function wordsOf(schema: Schema): readonly unknown[] {
   if (schema.type === 'picklist') return schema.options;
   return schema.type === 'literal' ? [schema.literal] : [true, false];
 }

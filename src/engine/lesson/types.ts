@@ -1,17 +1,12 @@
 /** A lesson as data: a run, steps, words. It has no code, and no field that says which option is right. */
 import type { Micros } from '../model.ts';
+import type { Condition, ReadingValue, Values } from '../reading/conditions.ts';
 import type { Intervention, Looked, Run } from '../scenario/types.ts';
 
-/** What a reading comes to; null: there is nothing to read yet, or no answer was given. */
-export type ReadingValue = number | string | boolean | null;
+export type { Condition, ReadingValue };
 
-/** Readings by name. */
-export type Readings = Readonly<Record<string, ReadingValue>>;
-
-/** On the right a text that is no outcome of an operation names another reading. */
-export type Condition =
-  | readonly [reading: string, is: 'is' | '>=' | '<=', to: ReadingValue]
-  | readonly [reading: string, is: 'in', among: readonly ReadingValue[]];
+/** The values of readings, by name. */
+export type Readings = Values;
 
 type Untimed<Act> = Act extends Intervention ? Omit<Act, 'at'> : never;
 

@@ -63,7 +63,7 @@ function withReferences(data: unknown, references: References, field = ''): unkn
   if (typeof data === 'string') return references.get(field)?.(data) ?? data;
   if (typeof data !== 'object' || data === null || isOverlong(data)) return data;
   if (Array.isArray(data)) return data.map((item) => withReferences(item, references, field));
-  if (!isFields(data)) return data;
+  if (!isFields(data) || field === 'system') return data;
   if (data['kind'] === 'act') return respelledAct(data, references);
   return mapFields(
     data,

@@ -186,7 +186,7 @@ const act: v.GenericSchema<unknown, Act> = v.variant('kind', [
   v.strictObject({ kind: v.literal('change'), key, change }),
 ]);
 
-const interventions = v.variant('kind', [
+export const interventions = v.variant('kind', [
   v.strictObject({
     kind: v.literal('cut'),
     at,
@@ -294,6 +294,7 @@ export const scenarioSchema = v.strictObject({
     v.pipe(v.record(word, list(setting, LIMITS.settings, 1)), v.maxEntries(LIMITS.strategies)),
   ),
   shown: v.exactOptional(v.strictObject({ service: id, key })),
+  system: v.exactOptional(v.union([word, v.record(v.string(), v.unknown())])),
 });
 
 export const runSchema = v.strictObject({

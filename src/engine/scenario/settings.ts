@@ -98,7 +98,10 @@ export function unfitSetting(run: Run): number | null {
 }
 
 function baseOf(run: Run): Parsed<Scenario> {
-  if (typeof run.scenario !== 'string') return passed(run.scenario);
+  if (typeof run.scenario !== 'string') {
+    const { system: _, ...scenario } = run.scenario;
+    return passed(scenario);
+  }
   const scenario = builtIn(run.scenario);
   if (scenario !== undefined) return passed(scenario);
   return refused('unknown-reference', 'scenario', { what: 'scenario', id: run.scenario });

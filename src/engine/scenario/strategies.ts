@@ -33,7 +33,7 @@ export function settingsOfStrategy(
 
 /** A scenario that offers no strategy, so that none owes anything. */
 function alone(scenario: Scenario): Scenario {
-  const { strategies, invariants, ...rest } = scenario;
+  const { strategies, invariants, system: _, ...rest } = scenario;
   const owed = invariants?.map((each) => ({
     ...each,
     promisedIn: each.promisedIn.filter((rule) => !Object.hasOwn(strategies ?? {}, rule)),

@@ -251,6 +251,11 @@ export interface Scenario {
   strategies?: Record<string, Setting[]>;
   /** What the page looks at: a service, and one of its keys; absent: the first phone's, else the first. */
   shown?: Looked;
+  /**
+   * The system that it belongs to: the name of a built-in one, or all of its record but the scenario. Only
+   * `systemOf` reads it. A resolved scenario does not have it.
+   */
+  system?: string | Record<string, unknown>;
 }
 
 export interface Looked {

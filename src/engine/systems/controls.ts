@@ -1,5 +1,5 @@
 /** What a system lets the user choose, and the numbers that it shows beside the dashboard. */
-import type { Condition } from '../lesson/types.ts';
+import type { Condition } from '../reading/conditions.ts';
 import type { Setting } from '../scenario/types.ts';
 
 /** Among `choices`: the scenario as it is, without a strategy. */

@@ -1,67 +1,192 @@
-/** A system as a file: its shape, its limits, and whether all that it refers to exists. Never throws. */
+/** A system as a file: its shape and its limits. references.ts checks that what it names exists. Never throws. */
 import * as v from 'valibot';
-import { contradiction, unknown } from '../format/checks.ts';
-import type { Refused } from '../format/checks.ts';
-import { list, micros, text, timer, word } from '../format/fields.ts';
+import { fieldsOf, id, key, list, micros, number, timer, word } from '../format/fields.ts';
 import { LIMITS } from '../format/limits.ts';
-import { passed, refused } from '../format/problem.ts';
-import type { Parsed } from '../format/problem.ts';
-import { parseShape } from '../format/shape.ts';
+import type { Problem } from '../format/problem.ts';
+import { judgeShape } from '../format/shape.ts';
 import { isFields, matcher, respelled } from '../format/spelling.ts';
-import { isOfOtherRun, measurementsIn } from '../reading/evaluate.ts';
-import { MEASURES_MAX, checkNames, idsIn, namedReading, names } from '../reading/schema.ts';
-import { assign } from '../scenario/assign.ts';
+import { withUnits } from '../format/units.ts';
+import type { Condition } from '../reading/conditions.ts';
+import { namedReading, names } from '../reading/schema.ts';
 import { respelledScenario } from '../scenario/respell.ts';
-import { intervention, parseChosen, parseScenario, setting } from '../scenario/schema.ts';
-import { resolveScenario } from '../scenario/settings.ts';
-import type { Scenario, Setting } from '../scenario/types.ts';
-import { runOf } from './runs.ts';
-import type { Poll, Setup, SystemRecord } from './system.ts';
+import { intervention, interventions, mode, scenarioSchema, setting } from '../scenario/schema.ts';
+import type { Looked } from '../scenario/types.ts';
+import type { Controls, ScoreboardRow, Slider, View } from './controls.ts';
+import { referenceProblems } from './references.ts';
+import type { Action, Ending, Try, TryStep } from './story.ts';
+import type { Claim, Poll, Range, Setup, SystemRecord, Variant } from './system.ts';
 
-const MOST = { variants: 16, readings: 64, claims: 128 };
+const MOST = {
+  variants: 16,
+  readings: 128,
+  claims: 128,
+  tries: 16,
+  steps: 64,
+  endings: 32,
+  conditions: 8,
+  choices: 8,
+  sliders: 4,
+  sliderSteps: 8,
+  views: 8,
+  scoreboard: 4,
+  related: 16,
+  texts: 512,
+  /** Characters of one text. */
+  text: 600,
+};
 
 const optional = v.exactOptional;
+const yes = optional(v.literal(true));
 const time = micros(0, LIMITS.duration);
 const finite = v.pipe(v.number(), v.finite('number'));
-const range = v.pipe(v.array(finite), v.minLength(2), v.maxLength(2));
-const poll = v.strictObject({ reading: word, equals: finite, every: timer });
+const range = v.pipe(v.array(finite), v.length(2)) as v.GenericSchema<unknown> as Of<Range>;
 const named = <T extends v.GenericSchema>(item: T, most: number) =>
   v.pipe(v.record(word, item), v.maxEntries(most));
+type Of<T> = v.GenericSchema<unknown, T>;
 
-const value = v.lazy((data) =>
-  Array.isArray(data) ? list(text, LIMITS.hosts) : setting.entries.value,
-);
-const variant = v.strictObject({
-  only: optional(v.strictObject({ service: names, site: names })),
-  settings: optional(list(v.strictObject({ path: text, value }), LIMITS.settings)),
+const poll = fieldsOf<Poll>({ reading: word, equals: finite, every: timer });
+const setup = { variant: optional(word), strategy: optional(word) };
+
+const variant = fieldsOf<Variant>({
+  only: optional(fieldsOf<Required<Variant>['only']>({ service: names, site: names })),
+  settings: optional(list(setting, LIMITS.settings) as Of<Required<Variant>['settings']>),
   timeline: optional(list(intervention, LIMITS.timeline)),
   crashLeader: optional(
-    v.strictObject({ service: word, from: time, when: poll, restartAfter: timer }),
+    fieldsOf<Required<Variant>['crashLeader']>({
+      service: word,
+      from: time,
+      when: poll,
+      restartAfter: timer,
+    }),
   ),
 });
 
-const claim = v.strictObject({
+const claim = fieldsOf<Claim>({
   id: word,
-  variant: optional(word),
-  strategy: optional(word),
+  ...setup,
   reading: word,
   range,
   at: optional(v.lazy((data) => (isFields(data) ? poll : time))),
   mean: optional(range),
 });
 
-const systemSchema = v.strictObject({
+const among = v.strictTuple([word, v.literal('in'), list(v.nullable(finite), MOST.conditions, 1)]);
+const compared = v.strictTuple([
+  word,
+  v.picklist(['is', '>=', '<=']),
+  v.union([finite, word, v.null()]),
+]);
+const condition: Of<Condition> = v.lazy((data) =>
+  Array.isArray(data) && data[1] === 'in' ? among : compared,
+);
+
+const textKey = v.pipe(v.string(), v.minLength(1), v.maxLength(120));
+/** No control characters, which a terminal would obey, and none that turn the text around it backwards. */
+// oxlint-disable-next-line no-control-regex
+const LINE = /^[^\u0000-\u001f\u007f-\u009f\u2028-\u202e\u2066-\u2069]*$/;
+const sentences = optional(
+  v.pipe(
+    v.record(textKey, v.pipe(v.string(), v.maxLength(MOST.text), v.regex(LINE, 'line'))),
+    v.maxEntries(MOST.texts),
+  ),
+);
+
+const endings = optional(
+  list(
+    fieldsOf<Ending>({
+      if: optional(list(condition, MOST.conditions)),
+      say: textKey,
+      continues: yes,
+    }),
+    MOST.endings,
+  ),
+);
+
+type PageAction = Exclude<Action, { kind: v.InferOutput<typeof interventions>['kind'] }>;
+const pageActions: { [A in PageAction as A['kind']]: Of<A> } = {
+  repair: v.strictObject({ kind: v.literal('repair') }),
+  mode: v.strictObject({ kind: v.literal('mode'), mode }),
+  strategy: v.strictObject({ kind: v.literal('strategy'), name: word }),
+  settings: v.strictObject({
+    kind: v.literal('settings'),
+    settings: list(setting, LIMITS.settings, 1),
+  }),
+  speed: v.strictObject({ kind: v.literal('speed'), factor: number(0.001, 100) }),
+};
+const action = v.variant('kind', [
+  ...interventions.options.map(({ entries: { at: _, ...untimed } }) => v.strictObject(untimed)),
+  ...Object.values(pageActions),
+] as v.VariantOptions<'kind'>) as v.GenericSchema<unknown> as Of<Action>;
+
+/** The page plays no run further. */
+const played = micros(0, LIMITS.played);
+const step = fieldsOf<TryStep>({
+  after: played,
+  action: optional(action),
+  say: optional(textKey),
+  pause: yes,
+});
+const oneTry = fieldsOf<Try>({
+  id: word,
+  from: played,
+  view: optional(fieldsOf<Looked>({ service: word, key })),
+  host: optional(id),
+  steps: list(step, MOST.steps, 1),
+  endings,
+});
+
+const row = fieldsOf<ScoreboardRow>({
+  reading: word,
+  must: optional(condition),
+  related: optional(list(word, MOST.related)),
+});
+const ofView = {
+  choices: optional(list(word, MOST.choices)),
+  scoreboard: optional(list(row, MOST.scoreboard)),
+};
+const sliderStep = fieldsOf<Slider['steps'][number]>({
+  id: word,
+  settings: list(setting, LIMITS.settings),
+});
+const slider = fieldsOf<Slider>({ id: word, steps: list(sliderStep, MOST.sliderSteps, 1) });
+const grid = fieldsOf<Required<Controls>['grid']>({
+  rows: list(word, LIMITS.strategies, 1),
+  columns: list(word, MOST.variants, 1),
+  cell: list(word, MOST.scoreboard, 1),
+});
+
+export const ownScenario = v.omit(scenarioSchema, ['system']);
+
+/** In the order in which a file is printed: what an author changes first stands first. */
+export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
   version: v.literal(1),
-  scenario: v.unknown(),
+  scenario: ownScenario,
+  freePlay: yes,
+  ...ofView,
+  views: optional(list(fieldsOf<View>({ service: word, key, ...ofView }), MOST.views)),
+  sliders: optional(list(slider, MOST.sliders)),
+  tries: optional(list(oneTry, MOST.tries)),
+  endings,
+  readings: optional(named(namedReading, MOST.readings), {}),
   variants: optional(named(variant, MOST.variants), {}),
-  readings: named(namedReading, MOST.readings),
+  grid: optional(grid),
+  preview: optional(fieldsOf<Setup>(setup)),
   claims: optional(list(claim, MOST.claims), []),
+  text: optional(
+    fieldsOf<Required<SystemRecord>['text']>({
+      en: sentences,
+      'hi-Latn': sentences,
+      hi: sentences,
+    }),
+  ),
 });
 
 /** Whether it is meant as a system, and not as a scenario or a saved run. */
-export const isSystem = (data: unknown): boolean =>
-  isFields(data) &&
-  ['scenario', 'readings'].every((field) => matcher(Object.keys(data))(field) !== undefined);
+export function isSystem(data: unknown): boolean {
+  if (!isFields(data)) return false;
+  const has = (field: string): boolean => matcher(Object.keys(data))(field) !== undefined;
+  return has('scenario') && (has('readings') || (has('version') && !has('seed')));
+}
 
 /** As somebody typed it, in the spelling of a clean file. */
 export function respelledSystem(data: unknown): unknown {
@@ -70,107 +195,26 @@ export function respelledSystem(data: unknown): unknown {
   return { ...shaped, scenario: respelledScenario(shaped['scenario']) };
 }
 
-const below = (path: string, { problem }: Refused): Refused =>
-  refused(problem.kind, [path, problem.path].filter(Boolean).join('.'), problem.parameters);
-
-export function parseSystem(data: unknown): Parsed<SystemRecord> {
-  const shape = parseShape(systemSchema, data);
-  if (!shape.ok) return shape;
-  const { version: _, ...written } = shape.value;
-  const scenario = parseScenario(written.scenario);
-  if (!scenario.ok) return below('scenario', scenario);
-  // The schema has checked that each range is a pair.
-  const system = { ...written, scenario: scenario.value } as unknown as SystemRecord;
-  return checkClaims(system) ?? checkVariants(system) ?? checkRuns(system) ?? passed(system);
+/**
+ * All that is wrong with its shape; else with its scenario; else with what its other parts name. `hasText` is false
+ * for a built-in record, whose text is loaded apart.
+ */
+export function judgeSystem(
+  data: unknown,
+  hasText = true,
+): {
+  readonly system: SystemRecord | null;
+  readonly problems: readonly Problem[];
+} {
+  const shape = judgeShape(systemSchema, data);
+  if (shape.problems.length > 0) return { system: null, problems: shape.problems };
+  const { version: _, ...system } = shape.value as v.InferOutput<typeof systemSchema>;
+  const problems = referenceProblems(system).filter(
+    ({ parameters }) => hasText || parameters['what'] !== 'text',
+  );
+  return { system: problems.length === 0 ? system : null, problems };
 }
 
-function checkName(what: string, id: string | undefined, among: object, path: string) {
-  if (id === undefined || Object.hasOwn(among, id)) return null;
-  const choices = Object.keys(among).join(', ');
-  return refused('unknown-reference', `${path}.${what}`, { what, id, choices });
-}
-
-/** A reading under another strategy or mode would simulate a whole run for each look. */
-function checkPoll({ readings }: SystemRecord, { reading }: Poll, path: string): Refused | null {
-  const problem = checkName('reading', reading, readings, path);
-  if (problem) return problem;
-  const other = measurementsIn(readings[reading]!).find(isOfOtherRun);
-  const field = other?.strategy === undefined ? 'mode' : 'strategy';
-  return other ? contradiction(path, 'either', `readings.${reading}.${field}`) : null;
-}
-
-function checkClaims(system: SystemRecord): Refused | null {
-  const { scenario, variants, readings, claims } = system;
-  for (const [index, { at, ...one }] of claims.entries()) {
-    const path = `claims.${index}`;
-    if (claims.findIndex(({ id }) => id === one.id) < index)
-      return refused('duplicate', `${path}.id`, { id: one.id });
-    const reversed = (['range', 'mean'] as const).find((f) => one[f] && one[f][0] > one[f][1]);
-    const problem =
-      checkName('reading', one.reading, readings, path) ??
-      checkName('variant', one.variant, variants, path) ??
-      checkName('strategy', one.strategy, scenario.strategies ?? {}, path) ??
-      (typeof at === 'object' ? checkPoll(system, at, `${path}.at`) : null) ??
-      (reversed && contradiction(`${path}.${reversed}.0`, 'above', `${path}.${reversed}.1`));
-    if (problem) return problem;
-  }
-  return null;
-}
-
-function checkVariants(system: SystemRecord): Refused | null {
-  const ids = idsIn([system.scenario]);
-  for (const [name, { only = {}, settings = [], crashLeader }] of Object.entries(system.variants)) {
-    const path = `variants.${name}`;
-    const draft = JSON.parse(JSON.stringify(system.scenario)) as Scenario;
-    for (const [index, one] of settings.entries()) {
-      const { problem } = assign(draft, one.path, one.value as Setting['value']) ?? {};
-      if (problem)
-        return refused(problem.kind, `${path}.settings.${index}.path`, problem.parameters);
-    }
-    const changed = parseChosen(draft);
-    const problem =
-      (changed.ok ? null : below(`${path}.settings`, changed)) ??
-      checkNames(only, ids, `${path}.only`) ??
-      (crashLeader && checkPoll(system, crashLeader.when, `${path}.crashLeader.when`));
-    if (problem) return problem;
-  }
-  return null;
-}
-
-/** Every run that the system can ask for resolves, and has what is asked of it. */
-function checkRuns(system: SystemRecord): Refused | null {
-  const { variants, readings, claims } = system;
-  const resolved = new Map<string, Parsed<Scenario>>();
-  const resolve = (setup: Setup): Parsed<Scenario> => {
-    const name = JSON.stringify([setup.variant, setup.strategy]);
-    if (!resolved.has(name)) resolved.set(name, resolveScenario(runOf(system, setup, 1)));
-    return resolved.get(name)!;
-  };
-  const plain = resolve({});
-  if (!plain.ok) return below('scenario', plain);
-  const scenarios = [plain.value];
-  for (const [variant, { crashLeader }] of Object.entries(variants)) {
-    const one = resolve({ variant });
-    if (!one.ok) return below(`variants.${variant}`, one);
-    if (crashLeader && !Object.hasOwn(one.value.services, crashLeader.service))
-      return unknown('service', crashLeader.service, `variants.${variant}.crashLeader.service`);
-    scenarios.push(one.value);
-  }
-  const ids = idsIn(scenarios);
-  for (const [name, reading] of Object.entries(readings)) {
-    if (measurementsIn(reading).length > MEASURES_MAX)
-      return refused('too-large', `readings.${name}`, { limit: MEASURES_MAX, of: 'items' });
-    const problem = checkNames(reading, ids, `readings.${name}`);
-    if (problem) return problem;
-  }
-  for (const [index, one] of claims.entries()) {
-    const others = measurementsIn(readings[one.reading]!).map((m) => ({ ...one, ...m }));
-    for (const setup of [one, ...others]) {
-      const run = resolve(setup);
-      if (!run.ok) return below(`claims.${index}`, run);
-      if (typeof one.at === 'number' && one.at > run.value.duration)
-        return contradiction(`claims.${index}.at`, 'above', 'scenario.duration');
-    }
-  }
-  return null;
-}
+/** As a file has it: with its version, in the schema's order, and with times in units. */
+export const writtenSystem = (system: SystemRecord): unknown =>
+  withUnits(systemSchema, { version: 1, ...system });

@@ -1,6 +1,6 @@
 /** What a system offers to try, and how it sums up a run. */
-import { allMet, readingsIn as readingsOfConditions } from '../lesson/conditions.ts';
-import type { Condition } from '../lesson/types.ts';
+import { allMet, readingsIn as readingsOfConditions } from '../reading/conditions.ts';
+import type { Condition } from '../reading/conditions.ts';
 import type { Micros } from '../model.ts';
 import { ms } from '../scenario/common.ts';
 import type { Intervention, Mode, Scenario, Setting } from '../scenario/types.ts';

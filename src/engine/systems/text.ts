@@ -15,3 +15,15 @@ export async function loadText(name: string, language: Language): Promise<System
   const file = language.toLowerCase();
   return ((await import(`./${name}/text/${file}.ts`)) as { text: SystemText }).text;
 }
+
+/** The order in which languages stand in for a missing one. */
+const FALLBACKS: readonly Language[] = ['en', 'hi-Latn', 'hi'];
+
+/** A file's text for a reader. A sentence that it lacks in their language comes from another. */
+export function textIn(
+  texts: Partial<Record<Language, SystemText>> | undefined,
+  language: Language,
+): SystemText {
+  const weakestFirst = [language, ...FALLBACKS].toReversed();
+  return Object.fromEntries(weakestFirst.flatMap((one) => Object.entries(texts?.[one] ?? {})));
+}

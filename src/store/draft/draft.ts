@@ -4,7 +4,6 @@
  */
 import {
   BUILT_IN,
-  ENGINE_REVISION,
   LIMITS,
   builtIn,
   scenarioProblems,
@@ -12,9 +11,12 @@ import {
   writtenScenario,
 } from '../../engine/index.ts';
 import type { Fibre, Problem, Run, Scenario, Site } from '../../engine/index.ts';
+import { builtInSystem, systemOf } from '../../engine/internal.ts';
 import { doubtsOf } from '../../files/doubts.ts';
 import type { Doubt } from '../../files/doubts.ts';
 import { readJson } from '../../files/json.ts';
+import { firstRun } from '../../files/run-file.ts';
+import { systemText } from '../../files/system-file.ts';
 import { encodeLink } from '../../share/link.ts';
 import { openText, textOfFile } from '../files/documents.ts';
 import { newCut } from './cuts.ts';
@@ -34,12 +36,20 @@ export function draftOf(run: Run): Scenario | null {
   const { timeline } = written.value;
   // A scenario's own come first where two act at once.
   const all = [...timeline, ...run.interventions].toSorted((a, b) => a.at - b.at);
-  return { ...written.value, timeline: structuredClone(all) };
+  return { ...written.value, timeline: structuredClone(all), ...systemField(run.scenario) };
 }
+
+function systemField(scenario: Run['scenario']): Pick<Scenario, 'system'> {
+  if (typeof scenario === 'string') return builtInSystem(scenario) ? { system: scenario } : {};
+  return scenario.system === undefined ? {} : { system: scenario.system };
+}
+
+/** The fields of its system that lose an item, because that names something which the draft no longer has. */
+export const reducedIn = (draft: Scenario): readonly string[] => systemOf(draft)?.reduced ?? [];
 
 export function builtInDraft(name: string): Scenario | null {
   const scenario = builtIn(name);
-  return scenario ? structuredClone(scenario) : null;
+  return scenario ? { ...structuredClone(scenario), ...systemField(name) } : null;
 }
 
 /** What keeps it from running; empty = nothing. */
@@ -51,13 +61,15 @@ export const doubtsIn = (draft: Scenario, problems: readonly Problem[]): readonl
 
 /** As a file: to be read by people while it is small enough to be opened again. */
 export function draftText(draft: Scenario): string {
+  const own = typeof draft.system === 'object' && systemOf(draft);
+  if (own) return systemText(own.record);
   const readable = `${JSON.stringify(draft, null, 2)}\n`;
   return readable.length <= LIMITS.text ? readable : JSON.stringify(draft);
 }
 
 /** The fragment that opens it where a run begins; '' when it is too large for a link, or unsound. */
 export function draftLink(draft: Scenario): string {
-  const opened = openText(JSON.stringify(draft));
+  const opened = openText(draftText(draft));
   const encoded = opened.ok ? encodeLink(opened.link) : opened;
   return encoded.ok && 'value' in encoded ? encoded.value : '';
 }
@@ -174,10 +186,4 @@ function joinedDraft(name: string, stage: string, places: readonly string[]): Sc
 }
 
 /** The run it would be: what a file of it opens as. */
-export const runOfDraft = (draft: Scenario): Run => ({
-  scenario: draft,
-  settings: [],
-  seed: 1,
-  interventions: [],
-  engineRevision: ENGINE_REVISION,
-});
+export const runOfDraft = (draft: Scenario): Run => firstRun(draft);

@@ -2,6 +2,7 @@
  * Changes of a draft, none of which changes the draft it is given. What is renamed is renamed wherever
  * it is named; what goes takes along what cannot be without it, so that nothing refers to nothing.
  */
+import { withRenamedInSystem } from '../../engine/internal.ts';
 import { parseSetPath, setPath } from '../../engine/index.ts';
 import type { ClientSettings, Intervention, NamedCut, Scenario } from '../../engine/index.ts';
 import { strategiesNaming } from './strategies.ts';
@@ -36,7 +37,8 @@ export type Named = keyof typeof LISTS;
 export function renamed(draft: Scenario, what: Named, from: string, to: string): Scenario {
   const list = LISTS[what];
   const items = draft[list].map((item) => (item.id === from ? { ...item, id: to } : item));
-  return referring({ ...draft, [list]: items }, what, (id) => (id === from ? to : id));
+  const next = withRenamedInSystem({ ...draft, [list]: items }, what, from, to);
+  return referring(next, what, (id) => (id === from ? to : id));
 }
 
 /** Without it, and without what cannot be without it. */

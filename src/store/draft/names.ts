@@ -1,6 +1,7 @@
 /** The names of a draft's things: where each stands, who else has one, and what keeps a text from being one. */
 import { nameProblem } from '../../engine/index.ts';
 import type { Problem, Scenario } from '../../engine/index.ts';
+import { withRenamedInSystem } from '../../engine/internal.ts';
 import { LISTS, renamed } from './edits.ts';
 import type { Named } from './edits.ts';
 import { withServiceName, withWalletName } from './services.ts';
@@ -57,8 +58,15 @@ function withPlaceName(draft: Scenario, from: string, to: string): Scenario {
 /** With another name for it, wherever it is named. */
 export function withName(draft: Scenario, thing: Thing, to: string): Scenario {
   if (thing.what === 'site') return withPlaceName(draft, thing.id, to);
-  if (thing.what === 'service') return withServiceName(draft, thing.id, to);
-  if (thing.what === 'wallet') return withWalletName(draft, thing.service, thing.id, to);
+  if (thing.what === 'service')
+    return withServiceName(withRenamedInSystem(draft, 'service', thing.id, to), thing.id, to);
+  if (thing.what === 'wallet')
+    return withWalletName(
+      withRenamedInSystem(draft, 'key', thing.id, to),
+      thing.service,
+      thing.id,
+      to,
+    );
   return renamed(draft, thing.what, thing.id, to);
 }
 

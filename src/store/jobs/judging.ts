@@ -208,12 +208,12 @@ const judges = new WeakMap<App, Judge>();
 /** Of a file's text, to see what it is. */
 const BEGINNING = 4096;
 
-/** What somebody let go over the page: a scenario or a run is opened, anything else is checked. */
+/** What somebody let go over the page: a scenario, a system or a run is opened, anything else is checked. */
 export async function bringFile(app: App, file: File): Promise<void> {
   const beginning = /\.json[c5]?$/i.test(file.name)
     ? decoded(new Uint8Array(await file.slice(0, BEGINNING).arrayBuffer()))
     : '';
-  if (/(?:^|[{,])\s*["“']?(?:scenario|sites)["”']?\s*:/m.test(beginning)) {
+  if (/(?:^|[{,])\s*["“']?(?:scenario|sites|scoreboard|readings)["”']?\s*:/m.test(beginning)) {
     app.actions.openPanel(null);
     await app.actions.openTextFile(file);
     return;

@@ -337,7 +337,10 @@ class Application implements App {
         this.replays.giveUp(() => this.freePlay());
       },
       startAgain: () => this.replays.startAgain(),
-      openStage: (scenario) => this.openStage(scenario),
+      openStage: (scenario) =>
+        typeof scenario === 'string'
+          ? this.openStage(scenario)
+          : this.openStage(scenario.name, { scenario, settings: [] }),
       // With the workshop, so that the run that is left has its link.
       openPlayground: (map) => this.workshop.with(playgroundOpener(this, this.openStage, map)),
       beginEntry: () => this.keeper.turn(),

@@ -66,7 +66,7 @@ export interface RunActions {
   readonly redo: () => void;
   readonly startAgain: () => void;
   /** Another built-in scenario, whole and fresh, for hands. */
-  readonly openStage: (scenario: string) => void;
+  readonly openStage: (scenario: Run['scenario']) => void;
   /**
    * The playground, on this map or on the one it shows. From its other map the mode and the traffic come
    * along.

@@ -1,15 +1,19 @@
 /** Finds the system that a scenario belongs to. Loaded on demand, because it holds every built-in record. */
-import { BUILT_IN_SYSTEMS, builtInSystem, loadText } from '../../engine/internal.ts';
+import type { Run } from '../../engine/index.ts';
+import { BUILT_IN_SYSTEMS, loadText, systemOf, textIn } from '../../engine/internal.ts';
 import type { SystemText } from '../../engine/internal.ts';
 import { loadGallery } from '../../words/load-gallery.ts';
 import type { ShellContext } from './context.ts';
 
 export async function loadSystem(
-  name: string,
+  scenario: Run['scenario'],
   language: ShellContext['language'],
 ): Promise<ShellContext['system']> {
-  const record = builtInSystem(name);
-  return record && { record, text: await loadText(name, language) };
+  const found = systemOf(scenario);
+  if (!found) return undefined;
+  const { record, builtIn } = found;
+  const text = builtIn ? await loadText(builtIn, language) : textIn(record.text, language);
+  return { record, text };
 }
 
 export type Texts = Readonly<Record<string, SystemText>>;

@@ -1,22 +1,28 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
+import type { Run } from '../../engine/index.ts';
+import { isSame } from '../../engine/internal.ts';
 import { OPENING_SCENARIO } from '../../store/run/first-run.ts';
 import type { ShellContext } from './context.ts';
 
 /** Adds the system of the run on screen to the context, once it has loaded. */
 export function useWithSystem(shell: ShellContext): ShellContext {
   const { app, language } = shell;
-  const name = useStore(app.store, ({ scenario }) => scenario.name);
-  const [system, setSystem] = useState<ShellContext['system']>();
+  const now = useStore(app.store, ({ run }) => run.scenario);
+  // The worker sends a run's own scenario as a new object with every intervention.
+  const [scenario, setScenario] = useState(now);
+  if (!isSame(now, scenario)) setScenario(now);
+  const [loaded, setLoaded] = useState<{ of: Run['scenario']; system: ShellContext['system'] }>();
   useEffect(() => {
-    if (name === OPENING_SCENARIO) return undefined;
+    if (typeof scenario === 'string' ? scenario === OPENING_SCENARIO : !scenario.system)
+      return undefined;
     let wanted = true;
     void import('./load-system.ts')
-      .then(({ loadSystem }) => loadSystem(name, language))
-      .then((loaded) => wanted && setSystem(loaded), app.actions.cannotOpen);
+      .then(({ loadSystem }) => loadSystem(scenario, language))
+      .then((system) => wanted && setLoaded({ of: scenario, system }), app.actions.cannotOpen);
     return () => {
       wanted = false;
     };
-  }, [app, name, language]);
-  return system?.record.scenario.name === name ? { ...shell, system } : shell;
+  }, [app, scenario, language]);
+  return loaded?.system && isSame(loaded.of, now) ? { ...shell, system: loaded.system } : shell;
 }

@@ -244,6 +244,8 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   'crowd.at': 'Where they stand, in turn; default: at each machine of the service.',
   skew: 'Zipf exponent: how much more the first wallets are used than the last.',
   balance: 'Rupees in each wallet at the start.',
+  system:
+    'The system that the scenario belongs to: the name of a built-in one, or the other fields of a system file. The page writes it into links and saved runs.',
   shown:
     'What the page looks at: a service, and one of its keys; absent: the first phone’s, else the first.',
   cuts: 'Named network partitions, on the keys 1 2 3.',
@@ -300,4 +302,26 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   parts: 'Drawn by weight.',
   weight: 'Against the weights of the other parts.',
   of: 'A latency of its own.',
+};
+
+export const systemTitle = 'CAP Local system, version 1';
+export const systemMeans =
+  'A scenario with its readings, claims, controls, tries and text. Only version and scenario are required. References are checked when the file is opened.';
+export const systemDescriptions = {
+  version: 'The version of the format.',
+  scenario: 'The topology, services, clients and strategies.',
+  freePlay: 'The page and simulate start without the scenario’s timeline, which only claims use.',
+  choices: 'What the row of modes offers: strategies, modes, and "default" for no strategy.',
+  scoreboard:
+    'The readings shown beside the dashboard, each perhaps with a condition that must hold.',
+  views: 'The keys between which the viewer can switch.',
+  sliders: 'Settings with a few named steps, which combine with any choice.',
+  tries: 'Demonstrations that the page plays by itself.',
+  endings: 'The first whose conditions hold sums up the run.',
+  readings: 'Numbers of a run, by name.',
+  variants: 'Changes to the scenario, by name, for claims and the grid.',
+  grid: 'Strategies by variants; each cell shows these readings of its run.',
+  preview: 'The run that a built-in system’s card plays.',
+  claims: 'Ranges in which readings must lie.',
+  text: 'Sentences by language and key. {name} stands for the value of a reading.',
 };

@@ -63,6 +63,8 @@ export const en = {
   open: 'Open a file',
   share: 'Share link',
   link: 'Link to this system',
+  reduced: (p: { fields: string }) =>
+    `Some parts of this system name things that no longer exist. They are left out of: ${p.fields}.`,
   linkTooLarge: 'Too large for a link. Save it as a file instead.',
   copy: 'Copy',
   copied: 'Copied.',

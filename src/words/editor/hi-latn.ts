@@ -61,6 +61,8 @@ export const hiLatn: EditorMessages = {
   open: 'File kholiye',
   share: 'Link share kijiye',
   link: 'Is system ka link',
+  reduced: (p) =>
+    `Is system ke kuch hisson mein aisi cheezon ke naam hain jo ab nahi hain. Woh hisse inmein se hata diye jaayenge: ${p.fields}.`,
   linkTooLarge: 'Link ke liye bahut bada hai. File mein save kijiye.',
   copy: 'Copy',
   copied: 'Copy ho gaya.',

@@ -65,6 +65,7 @@ export const en = {
       word: 'letters from a to z, digits, - and _, at most 40, no sign first',
       key: 'letters from a to z, digits, -, _ and :, at most 64, no sign first',
       title: 'one line of text, at most 60 characters',
+      line: 'one line of text, without control characters',
       whole: 'a whole number',
       µs: 'whole microseconds',
       time: 'a time in us, ms, s, min or h, such as "15 ms", or a number of microseconds, such as 15000',
@@ -85,7 +86,11 @@ export const en = {
   missing: (p: { field: string }) => `${p.field} is missing.`,
   duplicate: (p: { field: string; id: string }) => `${p.field}: “${p.id}” is used twice.`,
   /** Where the name of the kind is not enough. */
-  whats: { 'service-host': 'host of its service', 'timeline-entry': 'timeline entry' },
+  whats: {
+    calls: 'call',
+    'service-host': 'host of its service',
+    'timeline-entry': 'timeline entry',
+  },
   'unknown-reference': (p: { field: string; id: string; what: string }) =>
     `${p.field}: there is no ${p.what} called “${p.id}”.`,
   choices: (p: { values: string }) => `Choose from: ${p.values}.`,

@@ -1,6 +1,6 @@
 /** The draft as a file, from a file, and as a link. */
-import { useState } from 'react';
-import { draftLink, draftText, readDraft } from '../../../store/draft/draft.ts';
+import { useMemo, useState } from 'react';
+import { draftLink, draftText, readDraft, reducedIn } from '../../../store/draft/draft.ts';
 import { CopyField } from '../../base/copy-field.tsx';
 import { saveFile } from '../../base/save-file.ts';
 import { usePageAddress } from '../share/page-address.ts';
@@ -14,6 +14,7 @@ const fileName = (name: unknown): string =>
 
 export function Documents() {
   const { editor, draft, says, tongue, problems, refuse } = useDesk();
+  const reduced = useMemo(() => (problems.length > 0 ? [] : reducedIn(draft)), [draft, problems]);
   const save = () => {
     saveFile(fileName(draft.name), new Blob([draftText(draft)], { type: 'application/json' }));
   };
@@ -25,6 +26,7 @@ export function Documents() {
   };
   return (
     <div className="edit-documents">
+      {reduced.length > 0 && <p role="status">{says.reduced({ fields: reduced.join(', ') })}</p>}
       <div className="panel-buttons">
         <button type="button" className="button quiet" onClick={save}>
           {says.save}

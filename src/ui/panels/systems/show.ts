@@ -2,6 +2,7 @@
  * "Show me": plays a try through the page's own actions, each at its moment, from an untouched run. Time stops at
  * its ending. Undo, or opening another run, ends it early.
  */
+import { isSame } from '../../../engine/internal.ts';
 import type { Action, Try } from '../../../engine/internal.ts';
 import type { App } from '../../../store/state/app.ts';
 import type { State } from '../../../store/state/state.ts';
@@ -72,7 +73,7 @@ export function show({ app, screen }: Led, one: Try): void {
   const hear = (now: State, before: State): void => {
     const isLeft =
       now.playhead < from ||
-      now.run.scenario !== begun ||
+      !isSame(now.run.scenario, begun) ||
       (now.canRedo && !before.canRedo) ||
       now.beat !== null;
     if (isLeft) {
@@ -128,14 +129,11 @@ function forgetLater({ app, screen }: Led): void {
 
 /** Whatever was cut, asked or chosen before: undo leads back to it. Whether another run had to come. */
 function beginAnew({ store, actions }: App): boolean {
-  const { run, scenario, lock } = store.getState();
-  const isTouched =
-    run.scenario !== scenario.name ||
-    run.mode !== undefined ||
-    run.settings.length + run.interventions.length > 0;
+  const { run, lock } = store.getState();
+  const isTouched = run.mode !== undefined || run.settings.length + run.interventions.length > 0;
   // Whoever only watches is told so at the first act.
   if (!isTouched || lock !== 'none') return false;
-  actions.openStage(scenario.name);
+  actions.openStage(run.scenario);
   return true;
 }
 

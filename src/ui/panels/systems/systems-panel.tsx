@@ -66,7 +66,7 @@ function Card(props: {
   const { says, system, text } = props;
   const { app, language } = useShell();
   const { scenario } = system;
-  const here = useApp((state) => state.beat === null && state.scenario.name === scenario.name);
+  const here = useApp((state) => state.beat === null && state.run.scenario === scenario.name);
   const { name, about, why } = text;
   return (
     <button

@@ -1,0 +1,48 @@
+/** Data for people to read: times with their units, and fields in the order of the schema. */
+import type * as v from 'valibot';
+import { isFields, wordsOf } from './spelling.ts';
+import type { Schema } from './spelling.ts';
+
+function timeText(micros: number): string | number {
+  if (micros === 0 || micros % 1000 !== 0) return micros;
+  return micros % 1_000_000 === 0 ? `${micros / 1_000_000} s` : `${micros / 1000} ms`;
+}
+
+/** `data` fits the schema, which reads the result as the same data. */
+export function withUnits(given: v.GenericSchema, data: unknown): unknown {
+  const schema = given as Schema;
+  switch (schema.type) {
+    case 'exact_optional':
+      return withUnits(schema.wrapped, data);
+    case 'lazy':
+      // A constant latency can be written as its time.
+      return isFields(data) && data['kind'] === 'constant'
+        ? timeText(data['micros'] as number)
+        : withUnits(schema.getter(data), data);
+    case 'union':
+      return typeof data === 'number' && 'message' in schema && schema.message === 'time'
+        ? timeText(data)
+        : data;
+    case 'array':
+      return (data as unknown[]).map((item) => withUnits(schema.item, item));
+    case 'record':
+      return Object.fromEntries(
+        Object.entries(data as object).map(([name, one]) => [name, withUnits(schema.value, one)]),
+      );
+    case 'strict_object':
+      return Object.fromEntries(
+        Object.entries(schema.entries).flatMap(([name, field]) =>
+          isFields(data) && data[name] !== undefined ? [[name, withUnits(field, data[name])]] : [],
+        ),
+      );
+    case 'variant': {
+      const kind = isFields(data) && data[schema.key];
+      const option = schema.options.find(
+        (one) => one.type === 'strict_object' && wordsOf(one.entries[schema.key]!).includes(kind),
+      );
+      return option ? withUnits(option, data) : data;
+    }
+    default:
+      return data;
+  }
+}

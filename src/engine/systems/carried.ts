@@ -1,0 +1,107 @@
+/**
+ * A system as one scenario, whose field `system` holds the rest of the record. Links, run files, storage and the
+ * editor carry a scenario, and so they carry a system.
+ */
+import type { Problem } from '../format/problem.ts';
+import { isFields } from '../format/spelling.ts';
+import type { Fields } from '../format/spelling.ts';
+import type { Run, Scenario } from '../scenario/types.ts';
+import { builtInSystem } from './index.ts';
+import { judgeSystem } from './schema.ts';
+import { startingScenario } from './system.ts';
+import type { SystemRecord } from './system.ts';
+
+function restOf({ scenario, ...rest }: SystemRecord): Fields {
+  return rest.freePlay ? { ...rest, timeline: scenario.timeline } : rest;
+}
+
+export const scenarioCarrying = (system: SystemRecord): Scenario => ({
+  ...startingScenario(system),
+  system: restOf(system),
+});
+
+/** The file that these two make, still to be validated. A timeline in the scenario ends free play. */
+export function fileOf({ system: _, ...scenario }: Scenario, rest: Fields): Fields {
+  const { freePlay, timeline = [], ...others } = rest;
+  if (freePlay === undefined || scenario.timeline.length > 0)
+    return { ...others, version: 1, scenario };
+  return { ...others, version: 1, freePlay, scenario: { ...scenario, timeline } };
+}
+
+/** The item that a problem's path leads into: a try, a reading, a sentence, or a whole field. */
+function partAt({ path }: Problem): string[] {
+  const [field = '', item, ...more] = path.split('.');
+  if (field === 'scenario') return ['timeline'];
+  if (item === undefined || field === 'grid' || field === 'preview') return [field];
+  return field === 'text' && more.length > 0 ? [field, item, more.join('.')] : [field, item];
+}
+
+function without(data: unknown, parts: readonly (readonly string[])[]): unknown {
+  if (parts.length === 0 || typeof data !== 'object' || data === null) return data;
+  const entries = Object.entries(data).flatMap(([name, value]) => {
+    const inner = parts.filter(([first]) => first === name).map(([, ...rest]) => rest);
+    return inner.some(({ length }) => length === 0) ? [] : [[name, without(value, inner)] as const];
+  });
+  return Array.isArray(data) ? entries.map(([, value]) => value) : Object.fromEntries(entries);
+}
+
+/** Leaving out a reading takes its sentences along, and those their tries: a few rounds reach the end. */
+const ROUNDS = 8;
+
+export interface Carried {
+  readonly record: SystemRecord;
+  /** The built-in system whose text it uses, if it has none of its own. */
+  readonly builtIn?: string;
+  /** The fields that lost an item, because it names something that the scenario does not have. */
+  readonly reduced: readonly string[];
+}
+
+/**
+ * The system that a run's scenario belongs to. The scenario may have been edited since, or come in a link, so
+ * only the parts that fit it are returned.
+ */
+export function systemOf(scenario: Run['scenario']): Carried | undefined {
+  const name = typeof scenario === 'string' ? scenario : scenario.system;
+  const known = typeof name === 'string' ? builtInSystem(name) : undefined;
+  const builtIn = known && { builtIn: known.scenario.name };
+  if (typeof scenario === 'string') return known && { record: known, ...builtIn, reduced: [] };
+  let rest = known ? restOf(known) : name;
+  const reduced = new Set<string>();
+  for (let round = 0; isFields(rest) && round < ROUNDS; round++) {
+    const { system, problems } = judgeSystem(fileOf(scenario, rest), !known);
+    if (system) return { record: system, ...builtIn, reduced: [...reduced] };
+    const parts = problems.map(partAt);
+    for (const [field] of parts) reduced.add(field!);
+    rest = without(rest, parts) as Fields;
+  }
+  return undefined;
+}
+
+const FIELDS = {
+  site: ['site'],
+  host: ['host', 'hosts', 'pairs', 'between'],
+  fibre: ['fibres'],
+  cut: [],
+  client: ['client'],
+  service: ['service', 'participant'],
+  key: ['key', 'payee'],
+};
+
+/** The same scenario, in which the system that it carries calls something by its new name. */
+export function withRenamedInSystem(
+  scenario: Scenario,
+  what: keyof typeof FIELDS,
+  from: string,
+  to: string,
+): Scenario {
+  const fields: readonly string[] = FIELDS[what];
+  const renamed = (data: unknown, field: string): unknown => {
+    if (Array.isArray(data)) return data.map((item) => renamed(item, field));
+    if (!isFields(data)) return data === from && fields.includes(field) ? to : data;
+    return Object.fromEntries(
+      Object.entries(data).map(([name, one]) => [name, renamed(one, name)]),
+    );
+  };
+  const { system } = scenario;
+  return isFields(system) ? { ...scenario, system: renamed(system, '') as Fields } : scenario;
+}

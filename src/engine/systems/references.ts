@@ -1,0 +1,328 @@
+/** Whether all that a system names exists, and every run that it can ask for resolves. */
+import { KINDS } from '../data/index.ts';
+import { contradiction, unknown } from '../format/checks.ts';
+import type { Refused } from '../format/checks.ts';
+import { refused } from '../format/problem.ts';
+import type { Parsed, Problem } from '../format/problem.ts';
+import { MODES } from '../protocol/modes.ts';
+import type { Condition } from '../reading/conditions.ts';
+import { isOfOtherRun, measurementsIn } from '../reading/evaluate.ts';
+import { MEASURES_MAX, checkNames, idsIn } from '../reading/schema.ts';
+import { assign } from '../scenario/assign.ts';
+import { checkRunReferences } from '../scenario/references.ts';
+import { parseChosen, scenarioProblems } from '../scenario/schema.ts';
+import { resolveScenario } from '../scenario/settings.ts';
+import type { Intervention, Looked, Run, Scenario, Setting } from '../scenario/types.ts';
+import { DEFAULT_CHOICE } from './controls.ts';
+import type { Controls } from './controls.ts';
+import { runOf } from './runs.ts';
+import type { Action, Ending } from './story.ts';
+import type { Poll, Setup, SystemRecord, Variant } from './system.ts';
+import { readingsIn } from './text.ts';
+
+type Found = Generator<Refused | null | undefined | false>;
+type Ids = ReturnType<typeof idsIn>;
+
+/** Choices that a problem lists. */
+const MOST_CHOICES = 40;
+
+const listed = (ids: readonly string[]): string =>
+  [...ids.slice(0, MOST_CHOICES), ...(ids.length > MOST_CHOICES ? ['…'] : [])].join(', ');
+
+const among = (what: string, id: string | undefined, ids: readonly string[], path: string) =>
+  id !== undefined &&
+  !ids.includes(id) &&
+  refused('unknown-reference', path, { what, id, choices: listed(ids) });
+
+const below = (path: string, { problem }: Refused): Refused =>
+  refused(problem.kind, [path, problem.path].filter(Boolean).join('.'), problem.parameters);
+
+const at = (path: string, found: Parsed<unknown> | null) =>
+  found && !found.ok && refused(found.problem.kind, path, found.problem.parameters);
+
+function* unique(ids: readonly string[], pathOf: (index: number) => string): Found {
+  for (const [index, id] of ids.entries())
+    yield ids.indexOf(id) < index && refused('duplicate', pathOf(index), { id });
+}
+
+const idsOf = (items: readonly { readonly id: string }[]): string[] => items.map(({ id }) => id);
+
+/** Those of `idsIn`, with cables and with the stages and calls of flows. */
+function allIds(scenarios: readonly Scenario[]): Ids {
+  const flows = scenarios
+    .flatMap(({ services }) => Object.values(services))
+    .flatMap(({ keys = {} }) => Object.values(keys))
+    .flatMap(({ kind, flow = KINDS[kind].flow }) => flow ?? []);
+  const more = {
+    fibre: scenarios.flatMap(({ fibres }) => idsOf(fibres)),
+    stage: flows.flatMap(({ stages }) => Object.keys(stages)),
+    calls: flows.flatMap(({ calls }) => Object.values(calls).map(({ act }) => act)),
+  };
+  const distinct = Object.entries(more).map(([what, ids]) => [what, [...new Set(ids)]] as const);
+  return new Map([...idsIn(scenarios), ...distinct]);
+}
+
+class Checker {
+  private readonly system: SystemRecord;
+  private readonly resolved = new Map<string, Parsed<Scenario>>();
+  /** The scenario without a variant or a strategy, and with each sound variant and strategy. */
+  readonly scenarios: Scenario[] = [];
+  private readonly unsound = new Set<string | undefined>();
+
+  constructor(system: SystemRecord) {
+    this.system = system;
+  }
+
+  *all(): Found {
+    const { scenario, variants, preview, endings, text = {} } = this.system;
+    const plain = this.resolve({});
+    if (!plain.ok) return yield below('scenario', plain);
+    this.scenarios.push(plain.value);
+    for (const strategy of Object.keys(scenario.strategies ?? {})) {
+      const one = this.resolve({ strategy });
+      if (one.ok) this.scenarios.push(one.value);
+    }
+    yield* this.controls(this.system);
+    yield* this.tries();
+    yield* this.endings(endings, 'endings');
+    for (const [name, variant] of Object.entries(variants)) {
+      const problem = this.variant(name, variant);
+      if (problem) this.unsound.add(name);
+      yield problem;
+    }
+    yield* this.readings();
+    yield* this.grid();
+    if (preview) yield this.setup(preview, 'preview');
+    yield* this.claims();
+    for (const [language, sentences] of Object.entries(text)) {
+      for (const [key, template] of Object.entries(sentences)) {
+        for (const name of readingsIn(template))
+          yield this.reading(name, `text.${language}.${key}`);
+      }
+    }
+  }
+
+  private resolve({ variant, strategy }: Setup): Parsed<Scenario> {
+    const name = JSON.stringify([variant, strategy]);
+    const setup = { ...(variant && { variant }), ...(strategy && { strategy }) };
+    if (!this.resolved.has(name))
+      this.resolved.set(name, resolveScenario(runOf(this.system, setup, 1)));
+    return this.resolved.get(name)!;
+  }
+
+  private run(more: Partial<Run>): Run {
+    return { ...runOf(this.system, {}, 1), ...more };
+  }
+
+  private reading(name: string, path: string) {
+    return among('reading', name, Object.keys(this.system.readings), path);
+  }
+
+  private get strategies(): string[] {
+    return Object.keys(this.system.scenario.strategies ?? {});
+  }
+
+  /** A variant that is wrong by itself is reported once, not with everything that names it. */
+  private setup(setup: Setup, path: string) {
+    const { variant, strategy } = setup;
+    const problem =
+      among('variant', variant, Object.keys(this.system.variants), `${path}.variant`) ||
+      among('strategy', strategy, this.strategies, `${path}.strategy`);
+    if (problem || this.unsound.has(variant)) return problem;
+    const run = this.resolve(setup);
+    return !run.ok && below(path, run);
+  }
+
+  private view({ service, key }: Looked, path: string) {
+    const { services } = this.scenarios[0]!;
+    return (
+      among('service', service, Object.keys(services), `${path}.service`) ||
+      among('key', key, Object.keys(services[service]!.initial), `${path}.key`)
+    );
+  }
+
+  private condition([name, , to]: Condition, path: string) {
+    return (
+      this.reading(name, `${path}.0`) || (typeof to === 'string' && this.reading(to, `${path}.2`))
+    );
+  }
+
+  private say(key: string | undefined, path: string) {
+    const keys = Object.values(this.system.text ?? {}).flatMap((text) => Object.keys(text));
+    if (key === undefined || keys.includes(key)) return null;
+    const alike = keys.filter((one) => one.split('.')[0] === key.split('.')[0]);
+    return among('text', key, [...new Set(alike.length > 0 ? alike : keys)], `${path}.say`);
+  }
+
+  private *controls(controls: Controls, path = ''): Found {
+    const { choices = [], scoreboard = [], views = [], sliders = [] } = controls;
+    const offered = [...this.strategies, ...MODES, DEFAULT_CHOICE];
+    yield* unique(choices, (i) => `${path}choices.${i}`);
+    for (const [i, choice] of choices.entries())
+      yield among('strategy', choice, offered, `${path}choices.${i}`);
+    for (const [i, { reading, must, related = [] }] of scoreboard.entries()) {
+      const row = `${path}scoreboard.${i}`;
+      yield (
+        this.reading(reading, `${row}.reading`) || (must && this.condition(must, `${row}.must`))
+      );
+      for (const [j, name] of related.entries()) yield this.reading(name, `${row}.related.${j}`);
+    }
+    for (const [i, view] of views.entries()) {
+      yield this.view(view, `views.${i}`);
+      yield* this.controls(view, `views.${i}.`);
+    }
+    yield* unique(idsOf(sliders), (i) => `sliders.${i}.id`);
+    for (const [i, { steps }] of sliders.entries()) {
+      yield* unique(idsOf(steps), (j) => `sliders.${i}.steps.${j}.id`);
+      for (const [j, { settings }] of steps.entries()) {
+        const run = this.run({ settings: [...settings] });
+        yield at(`sliders.${i}.steps.${j}.settings`, resolveScenario(run));
+      }
+    }
+  }
+
+  private *endings(endings: readonly Ending[] | undefined, path: string): Found {
+    for (const [i, ending] of (endings ?? []).entries()) {
+      for (const [j, one] of (ending.if ?? []).entries())
+        yield this.condition(one, `${path}.${i}.if.${j}`);
+      yield this.say(ending.say, `${path}.${i}`);
+    }
+  }
+
+  private *tries(): Found {
+    const { tries = [] } = this.system;
+    yield* unique(idsOf(tries), (i) => `tries.${i}.id`);
+    for (const [i, { view, host, steps, endings }] of tries.entries()) {
+      yield view && this.view(view, `tries.${i}.view`);
+      yield among('host', host, idsOf(this.scenarios[0]!.hosts), `tries.${i}.host`);
+      const state = { run: this.run({}), scenario: this.scenarios[0]! };
+      for (const [j, { after, action, say }] of steps.entries()) {
+        const [step, before] = [j, j - 1].map((k) => `tries.${i}.steps.${k}`) as [string, string];
+        if (after < (steps[j - 1]?.after ?? 0))
+          yield contradiction(`${step}.after`, 'below', `${before}.after`);
+        yield action && this.action(action, state, `${step}.action`);
+        yield this.say(say, step);
+      }
+      yield* this.endings(endings, `tries.${i}.endings`);
+    }
+  }
+
+  /** `state` is the run so far, which a change of mode or of settings replaces. */
+  private action(action: Action, state: { run: Run; scenario: Scenario }, path: string) {
+    const change = (more: Partial<Run>, field: string) => {
+      const run = { ...state.run, ...more };
+      const scenario = resolveScenario(run);
+      if (scenario.ok) Object.assign(state, { run, scenario: scenario.value });
+      return at(`${path}.${field}`, scenario);
+    };
+    const set = (settings: readonly Setting[], field: string) =>
+      change({ settings: [...state.run.settings, ...settings] }, field);
+    if (action.kind === 'repair' || action.kind === 'speed') return null;
+    if (action.kind === 'mode') return change({ mode: action.mode }, 'mode');
+    if (action.kind === 'strategy') return set([{ path: 'strategy', value: action.name }], 'name');
+    if (action.kind === 'settings') return set(action.settings, 'settings');
+    const interventions = [{ ...action, at: 1 } as Intervention];
+    const found = checkRunReferences({ ...state.run, interventions }, state.scenario);
+    return found && at(found.problem.path.replace('interventions.0', path), found);
+  }
+
+  /** A reading under another strategy or mode would simulate a whole run for each look. */
+  private poll({ reading }: Poll, path: string) {
+    const problem = this.reading(reading, `${path}.reading`);
+    if (problem) return problem;
+    const other = measurementsIn(this.system.readings[reading]!).find(isOfOtherRun);
+    const field = other?.strategy === undefined ? 'mode' : 'strategy';
+    return other && contradiction(path, 'either', `readings.${reading}.${field}`);
+  }
+
+  private variant(name: string, { only = {}, settings = [], crashLeader }: Variant) {
+    const path = `variants.${name}`;
+    const draft = JSON.parse(JSON.stringify(this.system.scenario)) as Scenario;
+    for (const [index, one] of settings.entries()) {
+      const found = assign(draft, one.path, one.value as Setting['value']);
+      if (found) return at(`${path}.settings.${index}.path`, found);
+    }
+    const changed = parseChosen(draft);
+    if (!changed.ok) return below(`${path}.settings`, changed);
+    const problem =
+      checkNames(only, idsIn([this.system.scenario]), `${path}.only`) ||
+      (crashLeader && this.poll(crashLeader.when, `${path}.crashLeader.when`));
+    if (problem) return problem;
+    const run = this.resolve({ variant: name });
+    if (!run.ok) return below(path, run);
+    if (crashLeader && !Object.hasOwn(run.value.services, crashLeader.service))
+      return unknown('service', crashLeader.service, `${path}.crashLeader.service`);
+    this.scenarios.push(run.value);
+    return null;
+  }
+
+  private *readings(): Found {
+    const ids = allIds(this.scenarios);
+    for (const [name, reading] of Object.entries(this.system.readings)) {
+      yield measurementsIn(reading).length > MEASURES_MAX
+        ? refused('too-large', `readings.${name}`, { limit: MEASURES_MAX, of: 'items' })
+        : checkNames(reading, ids, `readings.${name}`);
+    }
+  }
+
+  private *grid(): Found {
+    const { grid, variants } = this.system;
+    if (!grid) return;
+    const wrong = [
+      ...grid.rows.map((id, i) => among('strategy', id, this.strategies, `grid.rows.${i}`)),
+      ...grid.columns.map((id, i) =>
+        among('variant', id, Object.keys(variants), `grid.columns.${i}`),
+      ),
+      ...grid.cell.map((id, i) => this.reading(id, `grid.cell.${i}`)),
+    ];
+    yield* wrong;
+    if (wrong.some(Boolean)) return;
+    for (const strategy of grid.rows)
+      for (const variant of grid.columns) yield this.setup({ strategy, variant }, 'grid');
+  }
+
+  private *claims(): Found {
+    const { claims, readings } = this.system;
+    yield* unique(idsOf(claims), (i) => `claims.${i}.id`);
+    for (const [index, claim] of claims.entries()) {
+      const path = `claims.${index}`;
+      const reversed = (['range', 'mean'] as const).find(
+        (f) => claim[f] && claim[f][0] > claim[f][1],
+      );
+      const problem =
+        this.reading(claim.reading, `${path}.reading`) ||
+        this.setup(claim, path) ||
+        (typeof claim.at === 'object' && this.poll(claim.at, `${path}.at`)) ||
+        (reversed && contradiction(`${path}.${reversed}.0`, 'above', `${path}.${reversed}.1`));
+      yield problem;
+      if (problem || this.unsound.has(claim.variant)) continue;
+      const others = measurementsIn(readings[claim.reading]!)
+        .filter(({ strategy }) => strategy === undefined || this.strategies.includes(strategy))
+        .map((other) => ({ ...claim, ...other }));
+      for (const setup of [claim, ...others]) {
+        const run = this.resolve(setup);
+        if (!run.ok) yield below(path, run);
+        else if (typeof claim.at === 'number' && claim.at > run.value.duration)
+          yield contradiction(`${path}.at`, 'above', 'scenario.duration');
+      }
+    }
+  }
+}
+
+/** Of a system whose shape is sound: those of its scenario, else all others. One for each field. */
+export function referenceProblems(system: SystemRecord): readonly Problem[] {
+  const checker = new Checker(system);
+  const own = scenarioProblems(system.scenario);
+  const found =
+    own.length > 0
+      ? own.map((problem) => below('scenario', { ok: false, problem }))
+      : [...checker.all()].filter((one) => !!one);
+  if (found.length === 0) return [];
+  const ids = allIds([system.scenario, ...checker.scenarios]);
+  const withChoices = found.map(({ problem }) => {
+    const { kind, parameters } = problem;
+    const known = kind === 'unknown-reference' && ids.get(String(parameters['what']));
+    return known ? { ...problem, parameters: { choices: listed(known), ...parameters } } : problem;
+  });
+  return [...new Map(withChoices.map((problem) => [problem.path, problem])).values()];
+}
