@@ -43,7 +43,6 @@ export function systemJsonSchema(): string {
     return { $ref: `#/$defs/${names.get(identity)}` };
   };
   const convert = (schema: Schema): Node => {
-    // The converter's own definitions are those of the one choice.
     const {
       $schema: _,
       $defs: __,
@@ -54,6 +53,8 @@ export function systemJsonSchema(): string {
       ignoreActions: ['check', 'finite'],
       overrideSchema: ({ valibotSchema: one, jsonSchema: json }) => {
         if (one === ownScenario) return { $ref: 'scenario.schema.json' };
+        // The converter refers to definitions of its own, which hold the one choice.
+        if (one.type !== 'lazy' && json.$ref) return convert(one as Schema);
         if (json.pattern === TIME_TEXT.source) return { $ref: 'scenario.schema.json#/$defs/time' };
         if (one.type === 'variant' && 'key' in one && one.key === 'measure')
           return { oneOf: mergedByMeasure(json.oneOf as Node[]) };
