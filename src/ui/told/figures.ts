@@ -43,6 +43,16 @@ export const total = (counts: readonly Availability[]): Availability => ({
 export const sideColour = ({ pattern }: Pick<ShownSide, 'pattern'>): string =>
   `var(--led-side-${pattern})`;
 
+/** A side that only keeps data for other services is asked by no client, and has no availability. */
+export const hasClients = (
+  { clients, services }: Scenario,
+  { closed, hosts }: ShownSide,
+): boolean =>
+  closed > 0 ||
+  hosts.length === 0 ||
+  clients.length === 0 ||
+  clients.some(({ service }) => services[service]!.hosts.some((host) => hosts.includes(host)));
+
 export interface Consistency {
   readonly grade: Grade;
   /** "Linearizable", the number of violations, or how far data that merges has diverged. */

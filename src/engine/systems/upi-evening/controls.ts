@@ -21,7 +21,7 @@ export const SCOREBOARD_READINGS: Readings = {
 export const CONTROLS: Controls = {
   ...upi.CONTROLS,
   scoreboard: [
-    mustBeZero('rupees-created', 'on-accounts', 'in-transit', 'credit-spent'),
+    mustBeZero('money-created', 'on-accounts', 'in-transit', 'credit-spent'),
     ...upi.PENDING_ROWS,
     { reading: 'other-banks-answered' },
   ],

@@ -7,13 +7,13 @@ const payments = { measure: 'requests', operation: 'write', unit: 'count' } as c
 const timedOut = { ...payments, outcome: 'unknown' } as const;
 
 export const SCOREBOARD_READINGS: Readings = {
-  'rupees-created': { measure: 'moneyCreated', unit: 'rupees' },
+  'money-created': { measure: 'moneyCreated', unit: 'rupees' },
   'on-accounts': { measure: 'stored', service: 'bank-*', unit: 'rupees' },
   'in-transit': { measure: 'moneyInTransit', unit: 'rupees' },
   'credit-spent': { measure: 'cancelledCreditSpent', unit: 'rupees' },
   'pending-now': { measure: 'pending', unit: 'count' },
   // An assumed cost of one call to customer care.
-  'ever-pending': { ...timedOut, price: 20 },
+  'timed-out': { ...timedOut, price: 20 },
   'pending-then-paid': { ...timedOut, stage: 'paid' },
   'pending-then-reversed': { ...timedOut, stage: ['returned', 'refused', 'dropped'] },
   'refused-by-breaker': { ...payments, reason: 'breaker-open' },
@@ -47,7 +47,7 @@ const sliders: Slider[] = [
 export const PENDING_ROWS = [
   { reading: 'pending-now' },
   {
-    reading: 'ever-pending',
+    reading: 'timed-out',
     related: ['pending-then-paid', 'pending-then-reversed', 'refused-by-breaker'],
   },
 ];
@@ -56,7 +56,7 @@ export const CONTROLS: Controls = {
   choices: [DEFAULT_CHOICE, 'saga', 'two-phase', 'hasty'],
   sliders,
   scoreboard: [
-    mustBeZero('rupees-created', 'on-accounts', 'in-transit'),
+    mustBeZero('money-created', 'on-accounts', 'in-transit'),
     mustBeZero('credit-spent'),
     ...PENDING_ROWS,
   ],

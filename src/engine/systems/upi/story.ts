@@ -32,10 +32,8 @@ const balanceOf = (friend: Friend) =>
 
 export const STORY_READINGS: Readings = {
   payments: { measure: 'requests', ...payments, unit: 'count' },
-  'timed-out': { measure: 'requests', ...payments, outcome: 'unknown', unit: 'count' },
   // Just above 50: of two middle values the upper.
   'payment-median': { measure: 'latency', percentile: 50.001, ...payments, unit: 'ms' },
-  'money-created': { measure: 'moneyCreated', unit: 'rupees' },
   'money-lost': { op: 'minus', of: [0, { measure: 'moneyCreated' }], unit: 'rupees' },
   'meera-balance': balanceOf('meera'),
   'divya-balance': balanceOf('divya'),

@@ -12,6 +12,7 @@ import {
   COUNTS_BELOW,
   availabilityGrade,
   availabilityText,
+  hasClients,
   percent,
   sideColour,
   total,
@@ -50,13 +51,15 @@ function sideOf(scenario: Scenario, { sides }: ShownPeriod, operation: Operation
 function sharesOf(words: Messages, { says, scenario, metrics }: View): Share[] {
   const period = metrics.periods.at(-1)!;
   if (period.sides.length > 1) {
-    return period.sides.map((side) => ({
-      ...side,
-      name: sideName(words, scenario, [side.name]),
-      colour: sideColour(side),
-      recent: recentRequests(metrics, side),
-      has: (operation) => sideOf(scenario, period, operation) === side,
-    }));
+    return period.sides
+      .filter((side) => hasClients(scenario, side))
+      .map((side) => ({
+        ...side,
+        name: sideName(words, scenario, [side.name]),
+        colour: sideColour(side),
+        recent: recentRequests(metrics, side),
+        has: (operation) => sideOf(scenario, period, operation) === side,
+      }));
   }
   const all = {
     ...total(period.byPlace),

@@ -32,7 +32,8 @@ export function Chart(props: {
   readonly curves: readonly Curve[];
   /** The axis ends at a round value at or above this. */
   readonly max: number;
-  readonly topLabel: (value: number) => string;
+  /** Null: nothing is measured, so there is no scale. */
+  readonly topLabel: ((value: number) => string) | null;
 }) {
   const { view, curves } = props;
   const { x, metrics } = view;
@@ -68,7 +69,7 @@ export function Chart(props: {
         <path className="live-now" d={`M${now},0V100`} />
       </svg>
       {/* A range, so that the top of the scale is not taken for a measurement. */}
-      <span className="live-top">0–{props.topLabel(y.domain()[1]!)}</span>
+      {props.topLabel && <span className="live-top">0–{props.topLabel(y.domain()[1]!)}</span>}
       {endLabels(curves, y, now)}
     </div>
   );

@@ -61,7 +61,7 @@ export function ConsistencyRow({ view }: { readonly view: View }) {
       label={merges ? says.mergingChart : says.chart}
       curves={curves}
       max={Math.max(LEAST_MAX, greatest(...curves.map(({ points }) => points)))}
-      topLabel={(top) => (isChecked ? `${count(top)} ${merges ? behind : says.perSecond}` : '')}
+      topLabel={isChecked ? (top) => `${count(top)} ${merges ? behind : says.perSecond}` : null}
     />
   );
   return (

@@ -12,6 +12,7 @@ import {
   availabilityGrade,
   availabilityText,
   consistencyOf,
+  hasClients,
   sideColour,
 } from '../../told/figures.ts';
 import { sideName } from '../../told/sides.ts';
@@ -40,8 +41,10 @@ export function Rows(props: {
       {name}
       <AvailabilityRows says={says} metrics={metrics} />
       <ConsistencyRows says={says} metrics={metrics} scale={scales.count} />
-      <LatencyRows says={says} metrics={metrics} scale={scales.latency} />
-      {props.children}
+      <div>
+        <LatencyRows says={says} metrics={metrics} scale={scales.latency} />
+        {props.children}
+      </div>
     </div>
   );
 }
@@ -112,7 +115,9 @@ function AvailabilityRows({ says, metrics }: Part) {
   const when = sides.length > 0 ? availability.inPartition : availability.gloss;
   return (
     <Group term={availability.term} beside={<small>{when}</small>}>
-      {sides.map((side) => bar(sideName(words, scenario, [side.name]), side, sideColour(side)))}
+      {sides
+        .filter((side) => hasClients(scenario, side))
+        .map((side) => bar(sideName(words, scenario, [side.name]), side, sideColour(side)))}
       {all && bar(sides.length > 0 ? says.afterwards : availability.all, all)}
     </Group>
   );

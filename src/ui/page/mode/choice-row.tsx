@@ -115,7 +115,14 @@ function Views(props: { readonly record: SystemRecord; readonly label: string | 
     <div className="choice-views" role="radiogroup" aria-label={label}>
       {views.map((view, index) => (
         <label key={index} className="chip">
-          <input type="radio" name={group} checked={view === shown} onChange={() => show(index)} />
+          <input
+            type="radio"
+            name={group}
+            checked={view === shown}
+            onChange={() => show(index)}
+            // A case may have put another key of this view on the map.
+            onClick={() => view === shown && show(index)}
+          />
           {names[index]}
         </label>
       ))}

@@ -106,7 +106,9 @@ function Lines({ says, format, one }: Printing & { readonly one: Case }) {
   // The service that the map can show this key of: a card's sale is made at a terminal, but kept by the issuer.
   const service = useApp(
     ({ scenario }) =>
-      sights(scenario).find(({ settings }) => Object.hasOwn(settings.initial, key))?.service,
+      sights(scenario).find(
+        ({ settings, isFlow }) => !isFlow && Object.hasOwn(settings.initial, key),
+      )?.service,
   );
   return (
     <>

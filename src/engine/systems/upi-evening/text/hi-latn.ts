@@ -67,8 +67,8 @@ export const text = {
   'slider.limit.off': 'Bina rate limit',
   'slider.limit.on': 'Rate limit ke saath',
   'slider.limit.on.gloss': 'Switch Bengaluru ke bank ke har second 4 hi payments leta hai.',
-  'reading.rupees-created': 'Hawa se bane',
-  'reading.rupees-created.gloss':
+  'reading.money-created': 'Hawa se bane',
+  'reading.money-created.gloss':
     'Accounts ke aur raaste ke rupayon mein se shuru ke rupaye ghataye. Jab tak kisi bank ka leader nahi hai, uska ledger nahi dikh sakta.',
   'reading.on-accounts': 'Accounts mein',
   'reading.in-transit': 'Raaste mein',
@@ -78,7 +78,7 @@ export const text = {
   'reading.pending-now': 'Abhi Pending',
   'reading.pending-now.gloss':
     'Pending ka matlab: nateeja abhi pata nahi. Timeout se yeh pata nahi chalta ki request khoyi, ya sirf uska jawab.',
-  'reading.ever-pending': 'Pending hue',
+  'reading.timed-out': 'Pending hue',
   'reading.pending-then-paid': 'Pending, phir Paid',
   'reading.pending-then-reversed': 'Pending, phir reverse hue ya paise kate hi nahi',
   'reading.refused-by-breaker': 'Circuit breaker ne mana kiya',

@@ -64,8 +64,8 @@ export const text = {
   'slider.limit.off': 'बिना rate limit',
   'slider.limit.on': 'Rate limit के साथ',
   'slider.limit.on.gloss': 'स्विच बेंगलुरु के बैंक के हर सेकंड 4 ही पेमेंट लेता है।',
-  'reading.rupees-created': 'हवा से बने',
-  'reading.rupees-created.gloss':
+  'reading.money-created': 'हवा से बने',
+  'reading.money-created.gloss':
     'खातों के और रास्ते के रुपयों में से शुरू के रुपये घटाए। जब तक किसी बैंक का leader नहीं है, उसका ledger नहीं दिख सकता।',
   'reading.on-accounts': 'खातों में',
   'reading.in-transit': 'रास्ते में',
@@ -75,7 +75,7 @@ export const text = {
   'reading.pending-now': 'अभी पेंडिंग',
   'reading.pending-now.gloss':
     'पेंडिंग का मतलब: नतीजा अभी पता नहीं। Timeout से यह पता नहीं चलता कि रिक्वेस्ट खोई, या सिर्फ़ उसका जवाब।',
-  'reading.ever-pending': 'पेंडिंग हुए',
+  'reading.timed-out': 'पेंडिंग हुए',
   'reading.pending-then-paid': 'पेंडिंग, फिर हो गए',
   'reading.pending-then-reversed': 'पेंडिंग, फिर लौट आए या पैसे कटे ही नहीं',
   'reading.refused-by-breaker': 'Circuit breaker ने मना किया',

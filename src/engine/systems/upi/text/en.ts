@@ -71,8 +71,8 @@ export const text = {
   'slider.limit.off': 'No rate limit',
   'slider.limit.on': 'With rate limit',
   'slider.limit.on.gloss': 'The switch lets in 4 payments a second for the Bengaluru bank.',
-  'reading.rupees-created': 'Rupees created',
-  'reading.rupees-created.gloss':
+  'reading.money-created': 'Rupees created',
+  'reading.money-created.gloss':
     'Rupees on accounts and in transit, less those at the start. While a bank has no leader, its ledger cannot be read.',
   'reading.on-accounts': 'On accounts',
   'reading.in-transit': 'In transit',
@@ -82,7 +82,7 @@ export const text = {
   'reading.pending-now': 'Pending now',
   'reading.pending-now.gloss':
     'Pending means that the outcome is unknown. A timeout does not say whether the request was lost, or only the reply.',
-  'reading.ever-pending': 'Were Pending',
+  'reading.timed-out': 'Were Pending',
   'reading.pending-then-paid': 'Pending, then paid',
   'reading.pending-then-reversed': 'Pending, then reversed or never debited',
   'reading.refused-by-breaker': 'Refused by a circuit breaker',

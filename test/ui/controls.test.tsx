@@ -1,0 +1,200 @@
+/** The choice row, the scoreboard, its cases and side by side, for systems on the real engine. */
+import { fireEvent, screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, it, vi } from 'vitest';
+import { openHouse } from './house.tsx';
+import type { House } from './house.tsx';
+
+vi.setConfig({ testTimeout: 120_000 });
+const SOON = { timeout: 30_000 };
+const SECOND = 1_000_000;
+
+async function openSystem(name: string): Promise<House> {
+  const house = await openHouse({ free: true });
+  const { actions } = house.theatre.app;
+  actions.openStage(name);
+  house.until(({ scenario, replaying }) => scenario.name === name && replaying === null);
+  await screen.findByRole('list', { name: 'Scoreboard' }, SOON);
+  await screen.findByRole('region', { name: 'Live metrics' }, SOON);
+  advance(house, 2);
+  return house;
+}
+
+/** Plays on for so many seconds, and pauses. */
+function advance(house: House, seconds: number): void {
+  const { actions } = house.theatre.app;
+  const end = house.state().playhead + seconds * SECOND;
+  actions.setSpeed(10);
+  actions.play(true);
+  house.until(({ playhead }) => playhead > end);
+  actions.play(false);
+  house.settle();
+}
+
+/** Lets the workers answer until the assertions hold. */
+const eventually = (house: House, check: () => void) =>
+  waitFor(() => {
+    house.settle();
+    check();
+  }, SOON);
+
+const press = (key: string) => fireEvent.keyDown(document.body, { key });
+const radio = (name: RegExp | string) => screen.getByRole('radio', { name });
+const scores = (name = 'Scoreboard'): string[] =>
+  within(screen.getByRole('list', { name }))
+    .getAllByRole('button')
+    .map(({ textContent }) => textContent.replaceAll('\u00a0', ' '));
+const score = (name: RegExp) =>
+  within(screen.getByRole('list', { name: 'Scoreboard' })).getByRole('button', { name });
+const rowsOf = (name: string): string[] =>
+  within(screen.getByRole('table', { name }))
+    .getAllByRole('row')
+    .slice(1)
+    .map(({ textContent }) => textContent);
+
+/** Cuts the north off, and pays ₹200 in the south and ₹150 in the north from a wallet of ₹300. */
+function payOnBothSides(house: House): void {
+  press('1');
+  advance(house, 2);
+  press('q');
+  advance(house, 0.5);
+  press('w');
+  advance(house, 1);
+}
+
+it('marks an overdraft as failed, lists who paid, and leads to the moment of a payment', async () => {
+  const user = userEvent.setup();
+  const house = await openSystem('paytm');
+  payOnBothSides(house);
+  await eventually(house, () =>
+    expect(scores()).toEqual([
+      'Approved 100 %',
+      'Below zero ₹50, failed',
+      'Never debited ₹0, passed',
+      'Reconciliation ₹50',
+    ]),
+  );
+  await user.click(score(/^Reconciliation/));
+  await eventually(house, () =>
+    expect(rowsOf('Reconciliation')).toEqual([
+      'Below zero: owed to the wallet (1)',
+      expect.stringMatching(
+        /^Divya, Bengaluru, .*: ₹200 Kabir, Delhi, .*: ₹150 The wallet had ₹300\. wallet₹50$/,
+      ),
+      'Sum (1)₹50',
+    ]),
+  );
+  expect(screen.getByRole('group', { name: 'Related readings' })).toHaveTextContent(
+    'Rupees approved ₹350Rupees that accounts covered ₹300',
+  );
+  const [first] = house.state().slice.operations;
+  await user.click(screen.getAllByTitle('Go to this moment')[0]!);
+  await eventually(house, () => expect(house.state().playhead).toBe(first!.invokedAt));
+});
+
+it('steps through the choices with M, and gives each view its own scoreboard', async () => {
+  const user = userEvent.setup();
+  const house = await openSystem('paytm');
+  payOnBothSides(house);
+  press('0');
+  advance(house, 2);
+  press('m');
+  await eventually(house, () => expect(radio(/^LWW/)).toBeChecked());
+  await eventually(house, () => expect(scores()).toContain('Never debited ₹200, failed'));
+  await user.click(radio(/^Escrow/));
+  await eventually(house, () => expect(scores()[0]).toBe('Approved 0 %'));
+  expect(house.state().run.settings).toEqual([{ path: 'strategy', value: 'shared-out' }]);
+
+  await user.click(radio('Card'));
+  await eventually(house, () => expect(scores()).toContain('Declined later ₹0, passed'));
+  expect(screen.queryByRole('radio', { name: /^Escrow/ })).toBeNull();
+  expect(screen.getByRole('region', { name: 'Consistency' })).toHaveTextContent('Not checked');
+});
+
+it('opens the reconciliation for the stored panel `bill`, and shows a listed wallet on the map', async () => {
+  const user = userEvent.setup();
+  const house = await openSystem('paytm');
+  await user.click(radio(/^LWW/));
+  await eventually(house, () => expect(radio(/^LWW/)).toBeChecked());
+  press('1');
+  advance(house, 24);
+  press('0');
+  advance(house, 2);
+  house.theatre.app.actions.openPanel('bill');
+  await eventually(house, () => expect(rowsOf('Reconciliation').length).toBeGreaterThan(5));
+  // Shortened or not, the column adds up to its last row.
+  const addsUp = (): void => {
+    const column = screen
+      .getAllByRole('cell')
+      .filter((cell) => cell.previousElementSibling)
+      .map(({ textContent }) => Number(textContent.replaceAll(/[₹,]/g, '').replace('−', '-')));
+    expect(column.slice(0, -1).reduce((a, b) => a + b)).toBe(column.at(-1));
+  };
+  addsUp();
+  await user.click(screen.getByRole('button', { name: /^Show \d+ more/ }));
+  addsUp();
+  const [key] = screen.getAllByRole('button', { name: /^Show wallet-\d+ on the map/ });
+  await user.click(key!);
+  await eventually(house, () => expect(house.state().scenario.shown?.key).toBe(key!.textContent));
+  await user.click(radio('Wallet'));
+  await eventually(house, () => expect(house.state().scenario.shown?.key).toBe('wallet'));
+});
+
+it('never calls payments linearizable, and compares the rupees that each choice creates', async () => {
+  const user = userEvent.setup();
+  const house = await openSystem('upi');
+  press('2');
+  advance(house, 0.5);
+  press('q');
+  advance(house, 17);
+  expect(screen.getByRole('region', { name: 'Consistency' })).toHaveTextContent('Not checked');
+  await eventually(house, () => expect(scores()).toContain('Pending now 1'));
+  expect(scores()[0]).toBe('Rupees created ₹0, passed');
+
+  await user.click(score(/^Were Pending/));
+  const rate = await screen.findByRole('spinbutton', { name: /^Assumed cost/ }, SOON);
+  await user.clear(rate);
+  expect(rate).toBeInvalid();
+  await user.type(rate, '35');
+  await eventually(house, () => expect(screen.getByText('1 × ₹35 = ₹35')).toBeVisible());
+  await user.keyboard('{Escape}');
+
+  await user.click(radio(/^Refund/));
+  await eventually(house, () => expect(scores()[0]).toBe('Rupees created ₹300, failed'));
+  press('s');
+  await eventually(house, () => {
+    expect(scores('Scoreboard: Refund')[0]).toBe('Rupees created ₹300, failed');
+    expect(scores('Scoreboard: Retry')[0]).toBe('Rupees created ₹0, passed');
+  });
+});
+
+it('sets a slider, and compares its steps under their names', async () => {
+  const user = userEvent.setup();
+  const house = await openSystem('upi');
+  await user.click(screen.getByRole('button', { name: 'Settings' }));
+  await user.click(await screen.findByRole('radio', { name: /^Retry storm/ }, SOON));
+  await eventually(house, () => expect(radio(/^Retry storm/)).toBeChecked());
+  await user.click(screen.getByRole('button', { name: 'Compare side by side: Circuit breaker' }));
+  await eventually(house, () => {
+    expect(scores('Scoreboard: No circuit breaker')).toContain('Pending now 0');
+    expect(scores('Scoreboard: With circuit breaker')).toContain('Pending now 0');
+  });
+  const { checks, raft } = house.theatre.app.lanes()[0]!.store.getState().scenario.services[
+    'switch'
+  ]!;
+  expect([checks?.pause, raft?.breaker?.after]).toEqual([SECOND / 2, 5]);
+});
+
+it('offers modes and a strategy in one row, with N, R and W under Tunable', async () => {
+  const user = userEvent.setup();
+  const house = await openSystem('trains');
+  for (const name of [/^Tunable/, /^Bounded/, /^AP/, /^CP/]) {
+    await user.click(radio(name));
+    await eventually(house, () => {
+      expect(radio(name)).toBeChecked();
+      expect(screen.queryAllByRole('combobox', { name: /^[NRW]:/ })).toHaveLength(
+        name.test('Tunable') ? 3 : 0,
+      );
+    });
+  }
+});

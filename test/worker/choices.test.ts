@@ -1,0 +1,131 @@
+/** Which of a system's choices and slider steps a run has, and what choosing another changes. */
+import { expect, it } from 'vitest';
+import { ENGINE_REVISION, resolveScenario } from '../../src/engine/index.ts';
+import type { Mode, Run, Setting } from '../../src/engine/index.ts';
+import { ALL_SYSTEMS } from '../../src/engine/internal.ts';
+import type { SystemRecord } from '../../src/engine/internal.ts';
+import { changesTo, choicesInView, optionInForce, slidersOf } from '../../src/store/run/choices.ts';
+import type { Chosen, Control } from '../../src/store/run/choices.ts';
+import { lookedAt, lookingAt } from '../../src/store/run/looked.ts';
+import { tuned } from '../../src/store/run/tuning.ts';
+
+type View = SystemRecord['scenario']['shown'];
+
+const recordOf = (name: string) => ALL_SYSTEMS.find(({ scenario }) => scenario.name === name)!;
+
+const runOf = (
+  record: SystemRecord,
+  settings: Record<string, Setting['value']>,
+  mode?: Mode,
+): Run => ({
+  scenario: record.scenario,
+  settings: Object.entries(settings).map(([path, value]) => ({ path, value })),
+  ...(mode && { mode }),
+  seed: 1,
+  interventions: [],
+  engineRevision: ENGINE_REVISION,
+});
+
+function stateOf(run: Run, view?: View) {
+  const resolved = resolveScenario(run);
+  if (!resolved.ok) throw new Error(JSON.stringify(resolved.problem));
+  const scenario = lookingAt(resolved.value, view);
+  const slice = { switched: null } as Chosen['slice'];
+  return { run, parked: [], scenario, mode: lookedAt(scenario).settings.mode, slice };
+}
+
+const controlsOf = (record: SystemRecord, run: Run, view?: View): Control[] => [
+  choicesInView(record, stateOf(run, view).scenario),
+  ...slidersOf(record),
+];
+
+const chosen = (record: SystemRecord, run: Run, view?: View) =>
+  controlsOf(record, run, view).map((control) => optionInForce(control, stateOf(run, view))?.id);
+
+function choosing(run: Run, control: Control, id: string, view?: View): Run {
+  const state = stateOf(run, view);
+  const option = control.options.find((each) => each.id === id)!;
+  return tuned(state, ...changesTo(control, option, state), view).run;
+}
+
+const KIND = 'services.switch.keys.bank-.kind';
+const BUG = { 'services.switch.raft.bug': 'gives-back-on-silence' };
+const wallet = (mode: Mode, join: string) => ({
+  'services.wallet.mode': mode,
+  'services.wallet.keys.wallet.join': join,
+});
+
+it.each([
+  ['upi', {}, 'default growing off off off'],
+  ['upi', { [KIND]: 'payments' }, 'default growing off off off'],
+  ['upi', { [KIND]: 'two-phase' }, 'two-phase growing off off off'],
+  ['upi', BUG, 'hasty growing off off off'],
+  ['upi', { [KIND]: 'saga', ...BUG }, 'hasty growing off off off'],
+  ['upi-evening', { strategy: 'storm-breaker' }, 'default storm on off off'],
+  ['upi-evening', { strategy: 'slow-bank-limit' }, 'default rule off on on'],
+  ['paytm', wallet('ap', 'merge'), 'default'],
+  ['paytm', wallet('ap', 'last-writer'), 'later-wins'],
+  ['paytm', wallet('cp', 'merge'), 'majority'],
+  [
+    'paytm',
+    { ...wallet('ap', 'merge'), 'services.wallet.keys.wallet.limit': 'share' },
+    'shared-out',
+  ],
+  ['trains', { strategy: 'guess' }, 'ap'],
+  ['trains', { strategy: 'say-how-old' }, 'say-how-old'],
+] as const)('a link to %s with %j shows %s', (name, settings, expected) => {
+  const record = recordOf(name);
+  expect(chosen(record, runOf(record, settings)).join(' ')).toBe(expected);
+});
+
+it('shows no step where the settings are none of them', () => {
+  const record = recordOf('upi');
+  const run = runOf(record, {
+    'services.switch.checks.first': 7,
+    'services.switch.checks.most': 5,
+    'services.switch.checks.pause': 9000,
+  });
+  expect(chosen(record, run)[1]).toBeUndefined();
+});
+
+it.each(ALL_SYSTEMS.map((record) => [record.scenario.name, record] as const))(
+  'in %s each option can be chosen after any other, and leaves the other controls alone',
+  (_, record) => {
+    for (const { service, key } of record.views ?? [lookedAt(record.scenario)]) {
+      const view = { service, key };
+      let run = runOf(record, {});
+      const controls = controlsOf(record, run, view);
+      // Backwards and forwards, so that every control is changed while the others are off their defaults.
+      for (const [index, control] of [...controls.entries(), ...controls.entries()]) {
+        const ids = control.options.map(({ id }) => id);
+        for (const id of [...ids.toReversed(), ...ids]) {
+          const expected = chosen(record, run, view).with(index, id);
+          run = choosing(run, control, id, view);
+          expect(chosen(record, run, view)).toEqual(expected);
+        }
+      }
+    }
+  },
+);
+
+it('takes back one part of a strategy and keeps the others, also where a file sets it itself', () => {
+  const record = recordOf('upi');
+  const run = runOf(record, { strategy: 'storm-breaker' });
+  const breaker = slidersOf(record).find(({ slider }) => slider === 'breaker')!;
+  for (const before of [run, { ...run, scenario: stateOf(run).scenario, settings: [] }])
+    expect(chosen(record, choosing(before, breaker, 'off')).slice(1, 3)).toEqual(['storm', 'off']);
+});
+
+it('combines the modes with a slider whose steps are strategies', () => {
+  const whatif = recordOf('whatif');
+  const steps = Object.keys(whatif.scenario.strategies!).map((id) => ({
+    id,
+    settings: [{ path: 'strategy', value: id }],
+  }));
+  const record = { ...whatif, choices: ['cp', 'ap'], sliders: [{ id: 'network', steps }] };
+  for (const { id } of steps) {
+    const run = choosing(runOf(record, {}, 'ap'), slidersOf(record)[0]!, id);
+    expect(chosen(record, run)).toEqual(['ap', id]);
+    expect(run.settings).toEqual([{ path: 'strategy', value: id }]);
+  }
+});
