@@ -1,5 +1,6 @@
 /** What `simulate` reports beyond the verdict: money, guarantees that have ended, requests that were left out. */
 import { describe, expect, test } from 'vitest';
+import { casesOf, evaluate } from '../../src/engine/internal.ts';
 import { findingWarnings } from '../../src/cli/findings-text.ts';
 import { reportText } from '../../src/cli/text.ts';
 import type { Intervention, Run, Scenario } from '../../src/engine/index.ts';
@@ -93,6 +94,11 @@ describe('money', () => {
     ];
     const { report, simulation } = reported('upi', acts, under('saga'), 60_000);
     expect(report.money).toMatchObject({ made: 0, spentCredits });
+    const spent = { measure: 'cancelledCreditSpent' } as const;
+    expect(evaluate(spent, simulation).value).toBe(spentCredits[0]?.rupees ?? 0);
+    expect(casesOf(spent, simulation).flatMap(({ listed }) => listed)).toMatchObject(
+      spentCredits.map(({ account, rupees }) => ({ key: account, amount: rupees })),
+    );
     expect(simulation.flows!.payments()!.money!.spentCredits).toEqual(spentCredits);
     const breaches = amount - 5000;
     expect(report.invariants).toContainEqual({ name: 'not-below-zero', promised: false, breaches });

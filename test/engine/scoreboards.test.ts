@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { OperationRecord, Simulation } from '../../src/engine/index.ts';
-import { ALL_SYSTEMS, casesOf, evaluate, runOf } from '../../src/engine/internal.ts';
+import { BUILT_IN_SYSTEMS, casesOf, evaluate, runOf } from '../../src/engine/internal.ts';
 import { CASES_MAX } from '../../src/engine/reading/cases.ts';
 import { isRegisterAt } from '../../src/engine/scenario/acts.ts';
 import type { Setup } from '../../src/engine/systems/system.ts';
@@ -12,7 +12,7 @@ const SECOND = 1_000_000;
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
 function play(name: string, setup: Setup, seconds: number) {
-  const record = ALL_SYSTEMS.find(({ scenario }) => scenario.name === name)!;
+  const record = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === name)!;
   const run = createSimulation(runOf(record, setup, 1));
   run.runUntil(seconds * SECOND);
   const cases = (reading: string) => casesOf(record.readings[reading]!, run);
@@ -70,14 +70,6 @@ it('counts what is in transit and what is Pending in the middle of a partition',
   expect(cases('other-banks-answered')).toMatchObject([{ kind: 'unanswered', count: unanswered }]);
 });
 
-it('finds a credit that was spent before a saga cancelled it', () => {
-  const record = ALL_SYSTEMS.find(({ scenario }) => scenario.name === 'upi')!;
-  const run = createSimulation(runOf(record, { strategy: 'saga' }, 1));
-  expect(evaluate(record.readings['credit-spent']!, run).value).toBeNull();
-  run.runUntil(3 * SECOND);
-  expect(evaluate(record.readings['credit-spent']!, run).value).toBe(0);
-});
-
 it('counts overdrafts and lost debits as the wallets’ balances do', () => {
   const merged = play('paytm', { variant: 'wallet' }, 60);
   const overdrawn = -sum(balances(merged.run, 'wallet').filter((balance) => balance < 0));
@@ -130,7 +122,7 @@ it('counts refused reads and sold seats as the history does', () => {
 });
 
 it('calls data a register on the page exactly where the checker does', () => {
-  for (const { scenario } of ALL_SYSTEMS)
+  for (const { scenario } of BUILT_IN_SYSTEMS)
     for (const { settings, key, isRegister } of sights(scenario))
       expect([scenario.name, key, isRegister]).toEqual([
         scenario.name,

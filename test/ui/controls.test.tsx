@@ -6,7 +6,7 @@ import { openHouse } from './house.tsx';
 import type { House } from './house.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
-const SOON = { timeout: 30_000 };
+const SOON = { timeout: 15_000 };
 const SECOND = 1_000_000;
 
 async function openSystem(name: string): Promise<House> {
@@ -16,7 +16,7 @@ async function openSystem(name: string): Promise<House> {
   house.until(({ scenario, replaying }) => scenario.name === name && replaying === null);
   await screen.findByRole('list', { name: 'Scoreboard' }, SOON);
   await screen.findByRole('region', { name: 'Live metrics' }, SOON);
-  advance(house, 2);
+  house.settle();
   return house;
 }
 
@@ -24,7 +24,7 @@ async function openSystem(name: string): Promise<House> {
 function advance(house: House, seconds: number): void {
   const { actions } = house.theatre.app;
   const end = house.state().playhead + seconds * SECOND;
-  actions.setSpeed(10);
+  actions.setSpeed(seconds > 5 ? 10 : 1);
   actions.play(true);
   house.until(({ playhead }) => playhead > end);
   actions.play(false);
@@ -41,7 +41,7 @@ const eventually = (house: House, check: () => void) =>
 const press = (key: string) => fireEvent.keyDown(document.body, { key });
 const radio = (name: RegExp | string) => screen.getByRole('radio', { name });
 const scores = (name = 'Scoreboard'): string[] =>
-  within(screen.getByRole('list', { name }))
+  within(screen.getAllByRole('list', { name })[0]!)
     .getAllByRole('button')
     .map(({ textContent }) => textContent.replaceAll('\u00a0', ' '));
 const score = (name: RegExp) =>
@@ -54,6 +54,7 @@ const rowsOf = (name: string): string[] =>
 
 /** Cuts the north off, and pays ₹200 in the south and ₹150 in the north from a wallet of ₹300. */
 function payOnBothSides(house: House): void {
+  advance(house, 1);
   press('1');
   advance(house, 2);
   press('q');
@@ -143,6 +144,7 @@ it('opens the reconciliation for the stored panel `bill`, and shows a listed wal
 it('never calls payments linearizable, and compares the rupees that each choice creates', async () => {
   const user = userEvent.setup();
   const house = await openSystem('upi');
+  advance(house, 2);
   press('2');
   advance(house, 0.5);
   press('q');
@@ -192,7 +194,7 @@ it('offers modes and a strategy in one row, with N, R and W under Tunable', asyn
     await user.click(radio(name));
     await eventually(house, () => {
       expect(radio(name)).toBeChecked();
-      expect(screen.queryAllByRole('combobox', { name: /^[NRW]:/ })).toHaveLength(
+      expect(screen.queryAllByRole('combobox', { name: /^[NRW]\b/ })).toHaveLength(
         name.test('Tunable') ? 3 : 0,
       );
     });

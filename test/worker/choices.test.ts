@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { ENGINE_REVISION, resolveScenario } from '../../src/engine/index.ts';
 import type { Mode, Run, Setting } from '../../src/engine/index.ts';
-import { ALL_SYSTEMS } from '../../src/engine/internal.ts';
+import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 import type { SystemRecord } from '../../src/engine/internal.ts';
 import { changesTo, choicesInView, optionInForce, slidersOf } from '../../src/store/run/choices.ts';
 import type { Chosen, Control } from '../../src/store/run/choices.ts';
@@ -11,7 +11,7 @@ import { tuned } from '../../src/store/run/tuning.ts';
 
 type View = SystemRecord['scenario']['shown'];
 
-const recordOf = (name: string) => ALL_SYSTEMS.find(({ scenario }) => scenario.name === name)!;
+const recordOf = (name: string) => BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === name)!;
 
 const runOf = (
   record: SystemRecord,
@@ -81,14 +81,14 @@ it.each([
 it('shows no step where the settings are none of them', () => {
   const record = recordOf('upi');
   const run = runOf(record, {
-    'services.switch.checks.first': 7,
+    'services.switch.checks.first': 7000,
     'services.switch.checks.most': 5,
     'services.switch.checks.pause': 9000,
   });
   expect(chosen(record, run)[1]).toBeUndefined();
 });
 
-it.each(ALL_SYSTEMS.map((record) => [record.scenario.name, record] as const))(
+it.each(BUILT_IN_SYSTEMS.map((record) => [record.scenario.name, record] as const))(
   'in %s each option can be chosen after any other, and leaves the other controls alone',
   (_, record) => {
     for (const { service, key } of record.views ?? [lookedAt(record.scenario)]) {

@@ -1,5 +1,5 @@
 /**
- * A system's choices and sliders as settings of a run. The option in force is read from the resolved scenario,
+ * A system's choices and sliders as settings of a run. The option in force is read from the values of its fields,
  * so it is found however a link spells it: as a strategy, a mode or single settings.
  */
 import { MODES, STRATEGY, isSame } from '../../engine/index.ts';
@@ -28,12 +28,17 @@ export interface Control {
   readonly base: Scenario;
 }
 
-export type Chosen = Pick<State, 'scenario' | 'mode' | 'slice'>;
+export type Chosen = Pick<State, 'run' | 'scenario' | 'mode' | 'slice'>;
 
 const modePath = (scenario: Scenario): string => `services.${lookedAt(scenario).service}.mode`;
 
 const strategyIn = ({ strategies = {} }: Scenario, name: string): readonly Setting[] | undefined =>
   Object.hasOwn(strategies, name) ? strategies[name] : undefined;
+
+function strategyOf({ run, scenario }: Pick<State, 'run' | 'scenario'>): readonly Setting[] {
+  const name = run.settings.findLast(({ path }) => path === STRATEGY)?.value;
+  return (name !== undefined && strategyIn(scenario, String(name))) || [];
+}
 
 export function viewIn({ views = [] }: SystemRecord, scenario: Scenario): View | undefined {
   const { service, key } = lookedAt(scenario);
@@ -90,12 +95,18 @@ const valueUnder = ({ base }: Control, { settings }: Option, path: string): unkn
 /** Undefined: the run's settings are none of the options. */
 export function optionInForce(control: Control, state: Chosen): Option | undefined {
   const { options } = control;
-  const ofMode = options.some(({ mode }) => mode) && modePath(state.scenario);
+  const { run, scenario } = state;
+  const ofMode = modePath(scenario);
+  const set = [...strategyOf(state), ...run.settings];
+  const valueNow = (path: string): unknown => {
+    if (path === ofMode)
+      return options.some(({ mode }) => mode) ? ruleNow(state) : valueAt(scenario, path);
+    // The resolved scenario lacks the timeline's entries that are switched off.
+    const setting = set.findLast((one) => one.path === path);
+    return setting?.value ?? valueAt(scenario, path) ?? valueAt(control.base, path);
+  };
   const holds = (option: Option, path: string): boolean =>
-    isSame(
-      path === ofMode ? ruleNow(state) : valueAt(state.scenario, path),
-      valueUnder(control, option, path),
-    );
+    isSame(valueNow(path), valueUnder(control, option, path));
   const paths = pathsOf(control);
   const exact = options.find((option) => paths.every((path) => holds(option, path)));
   if (exact) return exact;
@@ -118,8 +129,7 @@ export function changesTo(
   const ofMode = modePath(scenario);
   // A run's own mode would override a strategy's.
   const setsMode = paths.includes(ofMode) && (option.mode ?? run.mode) !== undefined;
-  const name = run.settings.findLast(({ path }) => path === STRATEGY)?.value;
-  const before = strategyIn(scenario, String(name)) ?? [];
+  const before = strategyOf({ run, scenario });
   const replaces = option.strategy !== undefined || before.some(({ path }) => paths.includes(path));
   // A run has one strategy: what the last one set for other controls stays as single settings.
   const staying = before.filter(
