@@ -183,7 +183,6 @@ export type { Deed, Try } from './systems/deprecated-story.ts';
 export { BATCH } from './data/clearing/record.ts';
 export { FLOOR_LIMIT } from './data/flow/tables.ts';
 export type { Bill, Conflict } from './scenario/bill.ts';
-export type { BillSeen, Fared } from './scenario/bill-seen.ts';
 export type { Way } from './scenario/books.ts';
 
 // Lessons: data whose bets and goals are marked from runs.

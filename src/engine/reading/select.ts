@@ -1,9 +1,9 @@
 /** What a filter selects: operations of the history, or replicas of keys. */
+import { paymentsOf } from '../data/flow/record.ts';
 import { fieldsOf } from '../data/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
 import { amountOf } from '../scenario/bill.ts';
-import { wasOffline } from '../scenario/bill-seen.ts';
 import { paymentsIn } from '../scenario/money.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import { minorityIn } from './minority.ts';
@@ -32,6 +32,12 @@ export function timeOf(moment: Moment, { scenario, run }: Simulation): Micros {
 
 const payeeOf = ({ op }: OperationRecord): string | undefined =>
   op.f === 'update' ? fieldsOf(op.change, 'pay-to')?.['to']?.toString() : undefined;
+
+/** Of a sale: the terminal's answer says that it approved it by itself. */
+const wasOffline = ({ id, reply }: OperationRecord): boolean =>
+  paymentsOf({ data: null, is: reply?.is ?? [] }).some(
+    (sale) => sale.id === id && sale.stage === 'offline',
+  );
 
 /** In the order of invocation, open ones included. */
 export function operationsOf(simulation: Simulation, filter: Filter): OperationRecord[] {

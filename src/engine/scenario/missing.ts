@@ -5,9 +5,8 @@ import type { Measurer } from '../measure/measurer.ts';
 import { measuresOf } from '../measure/part.ts';
 import type { Part } from '../measure/part.ts';
 import type { Content } from '../model.ts';
-import { billSeen } from './bill-seen.ts';
 import { kindsAmong } from './kinds.ts';
-import type { PartMeasures, Simulation } from './simulation.ts';
+import type { Measures, Simulation } from './simulation.ts';
 
 const kindsOf = kindsAmong(KINDS);
 type Join = NonNullable<Kind['join']>;
@@ -58,12 +57,12 @@ export const lostIn = (simulation: Kept, part?: Part): number =>
     ),
   );
 
-/** The measures of some keys, with what is lost of them, and their bill. */
+/** The measures of some keys, with what is lost of them. */
 export const measuresIn = (
   simulation: Kept & Pick<Simulation, 'now'>,
   measurer: Measurer,
   part: Part,
-): PartMeasures => {
+): Measures => {
   const measures = measuresOf(measurer, simulation.now, part);
   const { services } = simulation.scenario;
   const kindOf = kindsOf(services[part.service]!);
@@ -79,6 +78,5 @@ export const measuresIn = (
     ...measures,
     ...(merges && { lost: lostIn(simulation, part) }),
     ...(isUnjudged && { verdict: 'unknown' as const }),
-    ...(part.isBilled && { bill: billSeen(simulation, part.service) }),
   };
 };

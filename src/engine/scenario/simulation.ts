@@ -13,7 +13,6 @@ import type { Measures } from '../measure/measures.ts';
 import type { Part } from '../measure/part.ts';
 import type { Content, ClientId, Key, Micros, OperationId, ReplicaFacts, Value } from '../model.ts';
 import type { Inside, Powers } from '../protocol/record.ts';
-import type { BillSeen } from './bill-seen.ts';
 import type { Flows } from './flows.ts';
 import type { Look } from './look.ts';
 import type { Intervention, MessageName, Mode, Run, Scenario } from './types.ts';
@@ -73,11 +72,6 @@ export interface HostFault {
   readonly diskExtra: Micros;
 }
 
-export interface PartMeasures extends Measures {
-  /** Of a part that `isBilled`. */
-  readonly bill?: BillSeen;
-}
-
 export interface Simulation {
   readonly run: Run;
   readonly scenario: Scenario;
@@ -117,7 +111,7 @@ export interface Simulation {
   /** What happened, as lines to be told: the newest, oldest first. Bounded. */
   readonly chronicle: readonly ChronicleLine[];
   /** `part`: of some keys of one service alone; messages, samples and convergence are always everybody's. */
-  measures(part?: Part): PartMeasures;
+  measures(part?: Part): Measures;
   /** How a client stands with the four session guarantees. */
   session(client: ClientId): SessionStatus;
 

@@ -1,6 +1,5 @@
 /** What the worker tells the page: the slow slice, and what the open feed and inspector show. */
 import type {
-  BillSeen,
   Shown,
   ChronicleLine,
   Faults,
@@ -91,8 +90,6 @@ export type Meters = Omit<
   | 'periods'
   | 'seconds'
 > & {
-  /** Where a way to pay is looked at that says yes first. */
-  readonly bill?: BillSeen;
   /** By host of the scenario: inputs that wait or are being worked on. */
   readonly queues: readonly number[];
 };
