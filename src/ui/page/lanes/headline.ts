@@ -11,7 +11,10 @@ import type { System } from './comparison.ts';
 type Named = System & Pick<State, 'run' | 'mode'>;
 
 /** By its choice, and by its position too where another has the same. */
-export function systemNames(shell: ShellContext, systems: readonly Named[]): string[] {
+export function systemNames(
+  shell: Pick<ShellContext, 'system' | 'words'>,
+  systems: readonly Named[],
+): string[] {
   const names = systems.map((system) => runName(shell, system, systems).name);
   return names.map((name, index) =>
     names.indexOf(name) === names.lastIndexOf(name) ? name : `${name}\u00a0#${index + 1}`,
@@ -20,7 +23,7 @@ export function systemNames(shell: ShellContext, systems: readonly Named[]): str
 
 /** Null while there is nothing to compare. */
 export function headlineOf(
-  shell: ShellContext,
+  shell: Pick<ShellContext, 'system' | 'words'>,
   says: LaneMessages,
   systems: readonly Named[],
 ): string | null {
