@@ -42,7 +42,7 @@ type Scale = Pick<MapLayout, 'room' | 'unit'>;
 /** The boxes that a queue has room for; its count says the rest. */
 const BOXES = 8;
 /** Far more than a burst of messages. */
-const LONG = 24;
+export const LONG_QUEUE = 24;
 /** From one box to the next, as a share of the tag's height. */
 const STEP = 0.3;
 
@@ -64,7 +64,7 @@ export const QueueTag = memo(function QueueTag(props: {
   return (
     <g
       className="map-queue"
-      data-long={length >= LONG ? '' : undefined}
+      data-long={length >= LONG_QUEUE ? '' : undefined}
       {...AS_IMAGE}
       aria-label={props.label}
     >
@@ -94,8 +94,8 @@ export const QueueTag = memo(function QueueTag(props: {
 export type Tone = 'plain' | 'wait' | 'bad';
 
 export const tagSize = (layout: Scale, text: string): StageSize => ({
-  width: textWidth(text, tagType(layout)) + 0.5 * tagHeight(layout),
-  height: tagHeight(layout),
+  width: textWidth(text, tagType(layout)) + 0.3 * tagHeight(layout),
+  height: 0.9 * tagHeight(layout),
 });
 
 export function TextTag(props: {

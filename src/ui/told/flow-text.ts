@@ -139,7 +139,9 @@ export function callState({ says }: FlowWords, call: TrailCall, now: Micros) {
     isOverdue && retryAt !== null && says.trail.retry(waitUntil(retryAt, now)),
   ];
   const answered: MarkKind = answer?.yes && effect !== 'undone' ? 'checked' : 'declined';
-  const mark: MarkKind = answer ? answered : isOverdue ? 'pending' : 'sent';
+  // A call that the flow gave up on may have been done all the same.
+  const silent: MarkKind = retryAt === null && effect === 'done' ? 'checked' : 'pending';
+  const mark: MarkKind = answer ? answered : isOverdue ? silent : 'sent';
   return { mark, text: parts.filter(Boolean).join(' · ') };
 }
 

@@ -32,6 +32,7 @@ export const en = {
   },
   trail: {
     title: 'What the phone cannot see',
+    titleShort: 'Unseen by the phone',
     idle: 'Pay from a phone to see its calls.',
     notArrived: 'It has not arrived.',
     notBegun: 'Refused: no call was made.',
@@ -87,6 +88,7 @@ export const en = {
     notDebited: (amount: number) => `${rupees(amount)} not debited`,
     confirmed: 'Confirmed writes',
     overdue: (n: number) => `${plural(n, 'call', 'calls')} unanswered`,
+    overdueShort: (n: number) => `${count(n)} unanswered`,
     inFlight: (amount: number) => `${rupees(amount)} in flight`,
     missing: (amount: number) => `${rupees(amount)} missing`,
     surplus: (amount: number) => `${rupees(amount)} from nowhere`,

@@ -33,6 +33,7 @@ export const hiLatn: FlowMessages = {
   },
   trail: {
     title: 'Jo phone ko nahi dikhta',
+    titleShort: 'Phone se chhupa hua',
     idle: 'Phone se pay kijiye, uski calls yahan dikhengi.',
     notArrived: 'Payment abhi pahuncha nahi.',
     notBegun: 'Mana kar diya: koi call nahi gayi.',
@@ -86,6 +87,7 @@ export const hiLatn: FlowMessages = {
     notDebited: (amount) => `${rupees(amount)} kate nahi`,
     confirmed: 'Confirmed writes',
     overdue: (n) => `${count(n)} call bina jawab`,
+    overdueShort: (n) => `${count(n)} bina jawab`,
     inFlight: (amount) => `${rupees(amount)} raaste mein`,
     missing: (amount) => `${rupees(amount)} gayab`,
     surplus: (amount) => `${rupees(amount)} hawa se bane`,

@@ -33,6 +33,7 @@ export const hi: FlowMessages = {
   },
   trail: {
     title: 'जो फ़ोन को नहीं दिखता',
+    titleShort: 'फ़ोन से छिपा हुआ',
     idle: 'फ़ोन से पेमेंट कीजिए, उसकी कॉल यहाँ दिखेंगी।',
     notArrived: 'पेमेंट अभी पहुँचा नहीं।',
     notBegun: 'मना कर दिया: कोई कॉल नहीं गई।',
@@ -86,6 +87,7 @@ export const hi: FlowMessages = {
     notDebited: (amount) => `${rupees(amount)} कटे नहीं`,
     confirmed: 'कन्फ़र्म writes',
     overdue: (n) => `${count(n)} कॉल बिना जवाब`,
+    overdueShort: (n) => `${count(n)} बिना जवाब`,
     inFlight: (amount) => `${rupees(amount)} रास्ते में`,
     missing: (amount) => `${rupees(amount)} ग़ायब`,
     surplus: (amount) => `${rupees(amount)} हवा से बने`,

@@ -2,13 +2,16 @@
 import { lookedAt } from '../../../store/run/looked.ts';
 import type { Slice } from '../../../store/state/state.ts';
 import { count, rupees } from '../../../words/format.ts';
+import { LONG_QUEUE } from '../../map/map-crowd.tsx';
 import type { Tone } from '../../map/map-crowd.tsx';
 import type { FlowWords } from '../../told/flow-text.ts';
 
 export interface DataTag {
   readonly id: string;
   readonly host: string;
+  /** As it is drawn; on a small map shorter than `full`. */
   readonly text: string;
+  readonly full: string;
   readonly tone: Tone;
 }
 
@@ -31,59 +34,110 @@ export function sumText(
   return `${left} = ${words.outcome.sees({ sees: sum })}`;
 }
 
-function flowTags(
-  { says, scenario }: FlowWords,
-  { flows, leader, serviceSigns = {} }: Slice,
-): DataTag[] {
-  if (!flows) return [];
-  const { services, hosts } = scenario;
-  const tags: DataTag[] = [];
-  for (const { caller, callee, overdue, breaker } of flows.links) {
+const tag = (id: string, host: string, tone: Tone, full: string, text = full): DataTag => ({
+  id,
+  host,
+  tone,
+  full,
+  text,
+});
+
+function linkTags({ says, scenario: { services, hosts } }: FlowWords, { flows }: Slice): DataTag[] {
+  const links = flows?.links.toSorted((a, b) => b.overdue - a.overdue) ?? [];
+  return links.flatMap(({ caller, callee, overdue, breaker }) => {
     const theirs = services[callee]?.hosts ?? [];
     const sites = new Set(hosts.filter(({ id }) => theirs.includes(id)).map(({ site }) => site));
     // A callee that is spread over the map has no one sign.
     const host = (sites.size === 1 ? theirs : services[caller]?.hosts)?.[0] ?? '';
     const id = `${caller} ${callee}`;
-    if (breaker === 'open' || breaker === 'half-open')
-      tags.push({ id: `${id} breaker`, host, text: `circuit breaker ${breaker}`, tone: 'bad' });
-    if (overdue > 0) tags.push({ id, host, text: says.map.overdue(overdue), tone: 'wait' });
-  }
+    const isTripped = breaker === 'open' || breaker === 'half-open';
+    return [
+      ...(isTripped
+        ? [tag(`${id} breaker`, host, 'bad', `circuit breaker ${breaker}`, `breaker ${breaker}`)]
+        : []),
+      ...(overdue > 0
+        ? [tag(id, host, 'wait', says.map.overdue(overdue), says.map.overdueShort(overdue))]
+        : []),
+    ];
+  });
+}
+
+function queueTags({ says, scenario }: FlowWords, { meters }: Slice): DataTag[] {
+  return scenario.hosts.flatMap(({ id }, index) => {
+    const length = meters.queues[index] ?? 0;
+    return length >= LONG_QUEUE ? [tag(`queue ${id}`, id, 'bad', says.map.queue(length))] : [];
+  });
+}
+
+/** How each callee's account has changed, and what is on no account. */
+function moneyTags(
+  { says, scenario }: FlowWords,
+  { flows, leader, serviceSigns = {} }: Slice,
+): DataTag[] {
+  if (!flows) return [];
+  const tags = new Map<string, DataTag>();
   const { inFlight, unfinished } = flows;
   if (inFlight && leader !== null) {
     const isOpen = unfinished.some((n) => n !== null && n > 0);
     const about = inFlight < 0 ? 'surplus' : isOpen ? 'inFlight' : 'missing';
-    const text = says.map[about](Math.abs(inFlight));
-    tags.push({ id: 'money', host: leader, text, tone: about === 'inFlight' ? 'wait' : 'bad' });
+    const tone = about === 'inFlight' ? 'wait' : 'bad';
+    tags.set('', tag('money', leader, tone, says.map[about](Math.abs(inFlight))));
   }
-  const seen = new Set<string>();
   for (const [host, { service, key, kept, value }] of Object.entries(serviceSigns)) {
-    if (kept === 'unfinished' || value === null || seen.has(service)) continue;
-    seen.add(service);
-    const change = value - (services[service]?.initial[key] ?? 0);
+    if (kept === 'unfinished' || value === null || tags.has(service)) continue;
+    const change = value - (scenario.services[service]?.initial[key] ?? 0);
     if (change !== 0)
-      tags.push({ id: service, host, text: signed(change, kept === 'rupees'), tone: 'plain' });
+      tags.set(service, tag(`change ${service}`, host, 'plain', signed(change, kept === 'rupees')));
   }
-  return tags;
+  return [...tags.values()];
 }
 
-export function dataTags(speech: FlowWords, slice: Slice): DataTag[] {
-  const { map } = speech.says;
-  const { kept, key } = lookedAt(speech.scenario);
-  const parts = Object.entries(slice.contributions ?? {}).map(([host, amount]): DataTag => {
-    const text = map.here(signed(amount, kept === 'rupees'));
-    return { id: `part ${host}`, host, text, tone: 'plain' };
-  });
-  const lacking = Object.entries(slice.lacking ?? {}).map(([host, amount]): DataTag => {
-    const text = kept === 'rupees' ? map.notDebited(amount) : map.lacks(count(amount));
-    return { id: `lacks ${host}`, host, text, tone: 'wait' };
-  });
-  const below = Object.entries(slice.belowZero ?? {}).flatMap(([host, keys]): DataTag[] => {
-    if (keys.length === 0) return [];
-    const text =
-      keys.length === 1 && keys[0] === key
-        ? map.belowZero
-        : map.keysBelowZero(keys.length, kept === 'rupees');
-    return [{ id: `below ${host}`, host, text, tone: 'bad' }];
-  });
-  return [...flowTags(speech, slice), ...below, ...parts, ...lacking];
+function sumTags({ says: { map }, scenario }: FlowWords, slice: Slice): DataTag[] {
+  const { kept, key, isBehindFlows } = lookedAt(scenario);
+  const isMoney = kept === 'rupees';
+  const { belowZero = {}, contributions = {}, lacking = {} } = slice;
+  return [
+    ...Object.entries(contributions).map(([host, amount]) =>
+      tag(
+        `part ${host}`,
+        host,
+        'plain',
+        map.here(signed(amount, isMoney)),
+        signed(amount, isMoney),
+      ),
+    ),
+    ...Object.entries(belowZero).flatMap(([host, keys]) => {
+      if (keys.length === 0) return [];
+      const isShownKey = keys.length === 1 && keys[0] === key;
+      const [full, short] = isShownKey
+        ? [map.belowZero]
+        : [map.keysBelowZero(keys.length, isMoney), map.keysBelowZero(keys.length, false)];
+      return [tag(`below ${host}`, host, 'bad', full, short)];
+    }),
+    // Behind flows every replica would say the same, and the trail says why.
+    ...Object.entries(isBehindFlows ? {} : lacking).map(([host, amount]) =>
+      tag(
+        `lacks ${host}`,
+        host,
+        'wait',
+        isMoney ? map.notDebited(amount) : map.lacks(count(amount)),
+      ),
+    ),
+  ];
+}
+
+/** The most important first: one that finds no free place is left out. */
+export function dataTags(speech: FlowWords, slice: Slice, isSmall: boolean): DataTag[] {
+  const queues = isSmall && lookedAt(speech.scenario).isFlow ? queueTags(speech, slice) : [];
+  const [first, second, ...others] = linkTags(speech, slice);
+  return [
+    first,
+    second,
+    ...queues,
+    ...moneyTags(speech, slice),
+    ...others,
+    ...sumTags(speech, slice),
+  ]
+    .filter((one) => one !== undefined)
+    .map((one) => (isSmall ? one : { ...one, text: one.full }));
 }

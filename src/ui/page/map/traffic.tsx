@@ -1,5 +1,5 @@
 /** Background clients and queues. They follow every slice, which the rest of the map does not. */
-import { useCallback, useMemo, useState } from 'react';
+import { useMemo, useState } from 'react';
 import type { OperationRecord, Scenario } from '../../../engine/index.ts';
 import { isAbout, lookedAt, sights } from '../../../store/run/looked.ts';
 import { isAnswered } from '../../../store/run/recounts.ts';
@@ -16,8 +16,10 @@ import { useApp, useWords } from '../../base/context.ts';
 import { ClientMarks, QueueTag, TextTag, queueSize, tagSize } from '../../map/map-crowd.tsx';
 import type { TrafficProps } from '../../map/map-stage.tsx';
 import { AS_IMAGE } from '../../map/roles.ts';
+import { ownerOf } from '../../told/flow-text.ts';
 import { useFlowWords } from '../../told/use-flows.ts';
 import { dataTags, sumText } from './data-tags.ts';
+import type { DataTag } from './data-tags.ts';
 import { FlowLines } from './flow-lines.tsx';
 
 /** By client, the operation that ended last. */
@@ -78,6 +80,7 @@ function useQueues(signs: readonly SignModel[]): ReadonlyMap<string, number> {
 /** What the confirmed writes add up to, to compare with the signs. */
 export function SumNote() {
   const speech = useFlowWords();
+  const { kept, key } = lookedAt(useApp((state) => state.scenario));
   const sum = useApp(({ slice }) => speech && sumText(speech, slice));
   return (
     <p className="signs-note sum-note" data-map-overlay="">
@@ -86,6 +89,9 @@ export function SumNote() {
       ) : (
         <span>
           <span className="only-wide">{speech?.says.map.confirmed}: </span>
+          {speech && kept === 'rupees' && (
+            <span className="only-phone">{ownerOf(speech, key)}: </span>
+          )}
           <b>{sum}</b>
         </span>
       )}
@@ -93,43 +99,54 @@ export function SumNote() {
   );
 }
 
-export function Traffic({ layout, signs, taken }: TrafficProps) {
+/** The tags that have a place, and the places of the clients around them. */
+function usePlaces(
+  { layout, taken }: TrafficProps,
+  queued: readonly string[],
+  texts: readonly DataTag[],
+) {
+  const scenario = useApp((state) => state.scenario);
+  const moved = useApp(({ slice }) => JSON.stringify(slice.faults.moved));
+  // A tag keeps its place while only its digits change.
+  const shapes = texts.map(({ host, text }) => [host, text.replace(/\d/g, '0')]);
+  const key = JSON.stringify([taken, queued, shapes]);
+  return useMemo(() => {
+    const [plates, hosts, wanted] = JSON.parse(key) as [Rect[], string[], [string, string][]];
+    plates.push(...layout.signs.map(({ rect }) => rect));
+    const place = (host: string, size: StageSize, mustBeFree: boolean): Rect | undefined => {
+      const sign = layout.signs.find((one) => one.host === host);
+      const spot = sign && tagSpot(sign.rect, size, layout, plates);
+      if (!spot || (mustBeFree && !spot.isFree)) return undefined;
+      plates.push(spot.rect);
+      return spot.rect;
+    };
+    const size = queueSize(layout, lookedAt(scenario).isFlow ? 'queue 00' : '000');
+    const queueRects = hosts.map((host) => place(host, size, false));
+    const textRects = wanted.map(([host, text]) => place(host, tagSize(layout, text), true));
+    const byNode = clientsByNode(scenario, layout, JSON.parse(moved) as Record<string, string>);
+    const counts = new Map([...byNode].map(([node, { length }]) => [node, length]));
+    return { byNode, queueRects, textRects, ...crowdSpots(layout, counts, plates) };
+  }, [layout, scenario, moved, key]);
+}
+
+export function Traffic(props: TrafficProps) {
+  const { layout, signs } = props;
   const words = useWords();
   const speech = useFlowWords();
   const scenario = useApp((state) => state.scenario);
   const slice = useApp((state) => state.slice);
-  const { operations } = slice;
   const { isFlow } = lookedAt(scenario);
-  const moved = JSON.stringify(slice.faults.moved);
+  const isSmall = layout.kind === 'phone';
   const queues = useQueues(signs);
-  const queueText = useCallback(
-    (n: number) => (isFlow && speech ? speech.says.map.queue(n) : String(n)),
-    [isFlow, speech],
-  );
-  const signOf = (host: string) =>
-    signs.find((sign) => (sign.copies ?? [sign]).some((one) => one.host === host))?.host;
-  const texts = speech ? dataTags(speech, slice) : [];
-  // A tag keeps its place while only its digits change.
-  const shapes = texts.map(({ host, text }) => [signOf(host), text.replace(/\d/g, '0')]);
-  const key = JSON.stringify([taken, [...queues.keys()], shapes]);
-  const { byNode, tags, rects, radius, spots } = useMemo(() => {
-    const [plates, queued, wanted] = JSON.parse(key) as [Rect[], string[], [string, string][]];
-    plates.push(...layout.signs.map(({ rect }) => rect));
-    const place = (host: string, size: StageSize): Rect | undefined => {
-      const sign = layout.signs.find((one) => one.host === host);
-      const rect = sign && tagSpot(sign.rect, size, layout, plates).rect;
-      if (rect) plates.push(rect);
-      return rect;
-    };
-    const placed = queued.flatMap((host) => {
-      const rect = place(host, queueSize(layout, queueText(isFlow ? 10 : 100)));
-      return rect ? [{ host, rect }] : [];
-    });
-    const beside = wanted.map(([host, text]) => place(host, tagSize(layout, text)));
-    const clients = clientsByNode(scenario, layout, JSON.parse(moved) as Record<string, string>);
-    const counts = new Map([...clients].map(([node, { length }]) => [node, length]));
-    return { byNode: clients, tags: placed, rects: beside, ...crowdSpots(layout, counts, plates) };
-  }, [layout, scenario, moved, key, queueText, isFlow]);
+  // A small map with a flow has no room for rows of boxes: there a long queue is one of the tags.
+  const queued = isSmall && isFlow ? [] : [...queues.keys()];
+  const texts = (speech ? dataTags(speech, slice, isSmall) : []).map((tag) => ({
+    ...tag,
+    host:
+      signs.find((sign) => (sign.copies ?? [sign]).some(({ host }) => host === tag.host))?.host ??
+      '',
+  }));
+  const { byNode, queueRects, textRects, radius, spots } = usePlaces(props, queued, texts);
   const pending = new Set(slice.flows?.pending);
   const outcomeAt = (client: number): ClientOutcome => {
     const { host, workload } = scenario.clients[client]!;
@@ -144,7 +161,7 @@ export function Traffic({ layout, signs, taken }: TrafficProps) {
   const spotOf = new Map(
     [...byNode].flatMap(([node, clients]) => clients.map((one, i) => [one, spots.get(node)?.[i]])),
   );
-  const last = lastEnded.of(operations, () => new LastEnded()).of;
+  const last = lastEnded.of(slice.operations, () => new LastEnded()).of;
   return (
     <>
       <FlowLines layout={layout} spots={spotOf} />
@@ -164,16 +181,15 @@ export function Traffic({ layout, signs, taken }: TrafficProps) {
           </g>
         );
       })}
-      {tags.map(({ host, rect }) => {
-        const length = queues.get(host) ?? 0;
+      {queued.map((host, i) => {
+        const [rect, length] = [queueRects[i], queues.get(host) ?? 0];
         const label = words.map.queue({ place: placeName(words, host), length });
-        return (
-          <QueueTag key={host} {...{ layout, rect, length, label }} text={queueText(length)} />
-        );
+        const text = isFlow && speech ? speech.says.map.queue(length) : String(length);
+        return rect && <QueueTag key={host} {...{ layout, rect, length, label, text }} />;
       })}
-      {texts.map(({ id, host, text, tone }, i) => {
-        const rect = rects[i];
-        const label = `${placeName(words, signOf(host) ?? host)}: ${text}`;
+      {texts.map(({ id, host, text, full, tone }, i) => {
+        const rect = textRects[i];
+        const label = `${placeName(words, host)}: ${full}`;
         return rect && <TextTag key={id} {...{ layout, rect, text, tone, label }} />;
       })}
     </>

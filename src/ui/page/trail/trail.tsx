@@ -32,7 +32,7 @@ export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
       {(trail !== undefined || !hasCrowd) && (
         <div className="trail-calls">
           <p className="trail-title">
-            {says.trail.title}
+            {overMap ? says.trail.title : says.trail.titleShort}
             {trail && <b className="only-wide"> · {trailName(speech, trail)}</b>}
           </p>
           {trail ? <Calls speech={speech} trail={trail} /> : <p>{says.trail.idle}</p>}
