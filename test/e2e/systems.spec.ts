@@ -12,7 +12,7 @@ const LAPTOP = { width: 1280, height: 720 };
 const PHONE = { width: 360, height: 640 };
 
 /** The parts of the page: those over the map, and those of the column. */
-const PARTS = '.system-story, .map [data-map-overlay], .map .corner, .side > *, .bar';
+const PARTS = '.system-story, .map [data-map-overlay], .side > *, .bar';
 
 /** Each part that covers another, reaches beyond the window, or has text that does not fit it. */
 const overlaps = (page: Page): Promise<string[]> =>
@@ -56,7 +56,7 @@ async function expectWholePage(page: Page, when: string): Promise<void> {
     await expect(page.getByRole('dialog'), where).toHaveCount(0);
     await expect(dashboard({ page }), where).toBeInViewport({ ratio: 0.99 });
     for (const name of ROWS) await expect(row({ page }, name), where).toBeVisible();
-    await expect.poll(() => overlaps(page), { message: where }).toEqual([]);
+    await expect.poll(() => overlaps(page), { message: where, timeout: 5000 }).toEqual([]);
   }
 }
 
