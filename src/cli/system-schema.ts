@@ -30,38 +30,43 @@ function mergedByMeasure(options: readonly Node[]): Node[] {
   }));
 }
 
+/** A copy of a schema, or of any part of one, with each part for which `replace` returns another. */
+function mapped(part: unknown, replace: (part: Node) => unknown): unknown {
+  if (typeof part !== 'object' || part === null || part instanceof RegExp) return part;
+  if (Array.isArray(part)) return part.map((item) => mapped(item, replace));
+  const fields = Object.entries(part).filter(([name]) => name !== '~standard');
+  return (
+    replace(part as Node) ??
+    Object.fromEntries(fields.map(([name, one]) => [name, mapped(one, replace)]))
+  );
+}
+
 /** The text of `public/system.schema.json`, which refers to the scenario's schema beside it. */
 export function systemJsonSchema(): string {
   const definitions: Node = {};
   const names = new Map<unknown, string>();
-  const defined = (identity: unknown, make: () => Node): Node => {
-    if (!names.has(identity)) {
+  const reference = (to: string) => ({ kind: 'schema', type: 'any', to });
+  const replace = (part: Node) => {
+    if (part === (ownScenario as unknown)) return reference('scenario.schema.json');
+    if (part['type'] !== 'lazy') return undefined;
+    const getter = part['getter'] as (input: unknown) => Schema;
+    if (!names.has(getter)) {
       const name = `part-${names.size + 1}`;
-      names.set(identity, name);
-      definitions[name] = make();
+      names.set(getter, name);
+      definitions[name] = { anyOf: unique([...new Set(INPUTS.map(getter))].map(convert)) };
     }
-    return { $ref: `#/$defs/${names.get(identity)}` };
+    return reference(`#/$defs/${names.get(getter)}`);
   };
   const convert = (schema: Schema): Node => {
-    const {
-      $schema: _,
-      $defs: __,
-      ...node
-    } = toJsonSchema(schema, {
+    const { $schema: _, ...node } = toJsonSchema(mapped(schema, replace) as Schema, {
       target: 'draft-2020-12',
       typeMode: 'input',
       ignoreActions: ['check', 'finite'],
       overrideSchema: ({ valibotSchema: one, jsonSchema: json }) => {
-        if (one === ownScenario) return { $ref: 'scenario.schema.json' };
-        // The converter refers to definitions of its own, which hold the one choice.
-        if (one.type !== 'lazy' && json.$ref) return convert(one as Schema);
+        if ('to' in one) return { $ref: String(one.to) };
         if (json.pattern === TIME_TEXT.source) return { $ref: 'scenario.schema.json#/$defs/time' };
-        if (one.type === 'variant' && 'key' in one && one.key === 'measure')
-          return { oneOf: mergedByMeasure(json.oneOf as Node[]) };
-        if (one.type !== 'lazy') return undefined;
-        const { getter } = one as unknown as { getter: (input: unknown) => Schema };
-        const choices = [...new Set(INPUTS.map(getter))];
-        return defined(getter, () => ({ anyOf: unique(choices.map(convert)) }));
+        const isMeasure = one.type === 'variant' && 'key' in one && one.key === 'measure';
+        return isMeasure ? { oneOf: mergedByMeasure(json.oneOf as Node[]) } : undefined;
       },
     });
     return node;
