@@ -386,6 +386,7 @@ class Application implements App {
           }
         }),
       showRun: (run, at) => this.replays.show('run', { run, parked: [] }, at, { keep: false }),
+      openRun: (run, at) => this.replays.show('run', { run, parked: [] }, at),
       openFile: (text) => this.workshop.with(({ openText }) => this.run(openText(text))),
       openTextFile: async (file) => {
         const workshop = await this.workshop.fetch();

@@ -12,6 +12,7 @@ export const CHANGING: ReadonlySet<string> = new Set<keyof Actions>([
   'check',
   'setMode',
   'tune',
+  'openRun',
   'undo',
   'redo',
   'anotherSeed',

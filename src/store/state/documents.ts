@@ -56,6 +56,8 @@ export interface DocumentActions {
   readonly openLink: (fragment: string, story?: string, panel?: Panel) => void;
   /** A lesson's run in the place of the one on screen; undo does not lead back. */
   readonly showRun: (run: Run, playhead: Micros) => void;
+  /** The same, but Undo leads back. */
+  readonly openRun: (run: Run, playhead: Micros) => void;
   readonly openFile: (text: string) => void;
   /** The same of a file not yet read; one that is too large is not read at all. */
   readonly openTextFile: (file: TextFile) => Promise<void>;

@@ -49,6 +49,8 @@ export const PANELS = {
   maker: {},
   parts: {},
   cells: {},
+  decisions: { ofOneRun: true, modeless: true },
+  grid: {},
   switch: {},
   cap: { ofOneRun: true, modeless: true },
   system: { ofOneRun: true, modeless: true },

@@ -30,7 +30,7 @@ function cutNamed({ words, scenario }: HandTongue, cut: readonly string[]): stri
 }
 
 /** An act as a part of a sentence: "the repair of the harbour", "Asha’s ₹400". */
-export function actPhrase({ hand }: TimeTongue, act: Intervention): string {
+export function actPhrase({ hand }: Pick<TimeTongue, 'hand'>, act: Intervention): string {
   const { words } = hand;
   if (act.kind === 'cut' || act.kind === 'heal') {
     const fibres = act.fibres.map((fibre) => fibreName(words, fibre));

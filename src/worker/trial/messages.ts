@@ -2,7 +2,8 @@
  * What the page and a trial say to each other. A trial is a worker of its own that makes many runs, one
  * after the other; it has one question, and to stop it is to close it.
  */
-import type { Bug, Measured, OwnSystem, Run, SwarmBreach } from '../../engine/index.ts';
+import type { Bug, Measured, Micros, OwnSystem, Run, SwarmBreach } from '../../engine/index.ts';
+import type { Readings } from '../../engine/internal.ts';
 
 /** Random runs with this mistake, until one breaks the promise that the mistake is about. */
 export interface HuntQuestion {
@@ -18,7 +19,22 @@ export interface MeasureQuestion {
   readonly experiment: string | OwnSystem;
 }
 
-export type ToTrial = HuntQuestion | MeasureQuestion;
+/** A run, and the readings to take at each of these times, which ascend. */
+export interface Sample {
+  readonly run: Run;
+  readonly readings: Readings;
+  readonly times: readonly Micros[];
+}
+
+/** For each time, the values by name. Null: the run could not be made. */
+export type Sampled = readonly Readonly<Record<string, number | null>>[] | null;
+
+export interface SampleQuestion {
+  readonly kind: 'sample';
+  readonly samples: readonly Sample[];
+}
+
+export type ToTrial = HuntQuestion | MeasureQuestion | SampleQuestion;
 
 /** A run that broke its promise, with few of its faults left. */
 export interface Caught {
@@ -30,6 +46,8 @@ export interface Caught {
 }
 
 export type FromTrial =
+  /** One for each sample, in their order. */
+  | { readonly kind: 'sampled'; readonly values: Sampled }
   /** So many runs were made, and kept their promise. */
   | { readonly kind: 'tried'; readonly runs: number }
   /** One broke it after so many; it is being made simpler. */

@@ -5,6 +5,7 @@ import type { ToExaminer } from './examine.ts';
 import { hunt } from './hunt.ts';
 import { measure } from './measure.ts';
 import type { FromTrial, ToTrial } from './messages.ts';
+import { sample } from './sample.ts';
 
 declare const self: DedicatedWorkerGlobalScope;
 
@@ -17,6 +18,7 @@ const examine = examiner();
 function begin(question: ToTrial | ToExaminer): void {
   if (question.kind === 'hunt') hunt(question, post);
   else if (question.kind === 'measure') measure(question, post, () => performance.now());
+  else if (question.kind === 'sample') sample(question, post);
   else examine(question, (answer) => self.postMessage(answer, []));
 }
 

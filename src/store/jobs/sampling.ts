@@ -1,0 +1,56 @@
+/** Measures a list of runs in the batch worker. It can be stopped, and goes on with the runs that are left. */
+import { createStore } from 'zustand/vanilla';
+import type { StoreApi } from 'zustand/vanilla';
+import { openTrial } from '../../worker/trial/client.ts';
+import type { Sample, Sampled } from '../../worker/trial/messages.ts';
+
+export type { Sample, Sampled };
+
+export interface SamplingState {
+  /** Of the first runs, in their order. */
+  readonly results: readonly Sampled[];
+  readonly status: 'stopped' | 'running' | 'done' | 'failed';
+}
+
+export interface Sampling {
+  readonly store: StoreApi<SamplingState>;
+  readonly start: () => void;
+  readonly stop: () => void;
+}
+
+export function createSampling(samples: readonly Sample[], open = openTrial): Sampling {
+  const store = createStore<SamplingState>(() => ({ results: [], status: 'stopped' }));
+  let close: (() => void) | null = null;
+  const end = (status: SamplingState['status']): void => {
+    close?.();
+    close = null;
+    store.setState({ status });
+  };
+  const start = (): void => {
+    if (close) return;
+    const left = samples.slice(store.getState().results.length);
+    end(left.length === 0 ? 'done' : 'running');
+    if (left.length === 0) return;
+    // A closed worker's last message may still arrive.
+    let isOpen = true;
+    try {
+      const closeWorker = open(
+        { kind: 'sample', samples: left },
+        (message) => {
+          if (!isOpen || message.kind !== 'sampled') return;
+          const results = [...store.getState().results, message.values];
+          store.setState({ results });
+          if (results.length === samples.length) end('done');
+        },
+        () => isOpen && end('failed'),
+      );
+      close = () => {
+        isOpen = false;
+        closeWorker();
+      };
+    } catch {
+      end('failed');
+    }
+  };
+  return { store, start, stop: () => void (close && end('stopped')) };
+}

@@ -1,0 +1,12 @@
+import type { Micros } from '../../engine/index.ts';
+import type { SystemRecord } from '../../engine/internal.ts';
+import { moment } from '../../words/format.ts';
+
+const twoDigits = (value: number): string => String(value).padStart(2, '0');
+
+/** A moment of the run by the story's clock, as "05:30"; without one, in seconds. */
+export function storyTime(clock: SystemRecord['clock'], time: Micros): string {
+  if (!clock) return moment(time);
+  const minutes = Math.floor((time * 60) / clock.hour);
+  return `${twoDigits(Math.floor(minutes / 60) % 24)}:${twoDigits(minutes % 60)}`;
+}

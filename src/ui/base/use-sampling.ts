@@ -1,0 +1,24 @@
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { createSampling } from '../../store/jobs/sampling.ts';
+import type { Sample, Sampling } from '../../store/jobs/sampling.ts';
+
+/** What was measured last under each name, so that a panel that is opened again has its numbers at once. */
+const latest = new Map<string, { readonly key: string; readonly sampling: Sampling }>();
+
+function samplingOf(name: string, samples: readonly Sample[]): Sampling {
+  const key = JSON.stringify(samples);
+  if (latest.get(name)?.key !== key) latest.set(name, { key, sampling: createSampling(samples) });
+  return latest.get(name)!.sampling;
+}
+
+/** Measures these runs in the batch worker while the component is mounted. */
+export function useSampling(name: string, samples: readonly Sample[]) {
+  const sampling = samplingOf(name, samples);
+  const { store, start, stop } = sampling;
+  useEffect(() => {
+    sampling.start();
+    return sampling.stop;
+  }, [sampling]);
+  return { ...useStore(store), start, stop };
+}

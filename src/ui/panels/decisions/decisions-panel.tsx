@@ -1,0 +1,153 @@
+/** Who decided what, and when. Taking a decision back, or moving it, replays the run. */
+import { useEffect, useMemo, useRef, useState } from 'react';
+import type { Micros } from '../../../engine/index.ts';
+import { readingsIn } from '../../../engine/internal.ts';
+import { changeDecision, decisionsOf, resetDecisions } from '../../../store/run/decisions.ts';
+import type { Decision } from '../../../store/run/decisions.ts';
+import { duration } from '../../../words/format.ts';
+import { loadDecisions } from '../../../words/load-decisions.ts';
+import type { DecisionMessages } from '../../../words/load-decisions.ts';
+import { loadHands } from '../../../words/load-hands.ts';
+import { useActions, useApp, useShell } from '../../base/context.ts';
+import { textOf } from '../../base/controls.ts';
+import { usePanelPart } from '../../base/late.ts';
+import { Panel } from '../../base/panel/panel.tsx';
+import { storyTime } from '../../base/story-clock.ts';
+import { filled } from '../../base/system.ts';
+import { linkTerms } from '../../base/terms.tsx';
+import { useSampling } from '../../base/use-sampling.ts';
+import { actPhrase } from '../../told/time-phrases.ts';
+import { capital, tongueOf } from '../../told/tongue.ts';
+import { useEnding } from '../systems/use-said.ts';
+import './decisions.css';
+
+export function DecisionsPanel() {
+  const says = usePanelPart(loadDecisions);
+  const hands = usePanelPart(loadHands);
+  const shell = useShell();
+  const { tune, look } = useActions();
+  const run = useApp((state) => state.run);
+  const scenario = useApp((state) => state.scenario);
+  const decisions = useMemo(() => decisionsOf(run), [run]);
+  const seen = useSeen(decisions);
+  const ending = useEnding();
+  if (!says || !hands) return null;
+  const clock = shell.system?.record.clock;
+  const hand = tongueOf(shell.words, hands, scenario);
+  const reset = resetDecisions(run);
+  return (
+    <Panel title={says.title}>
+      <p className="decisions-lead">
+        {decisions.length > 0 ? says.lead : says.none}{' '}
+        {clock && says.clock({ hour: duration(clock.hour) })}
+      </p>
+      <div className="decisions-ending">
+        <p>{ending !== null && linkTerms(ending)}</p>
+        <button type="button" className="link" onClick={() => look(scenario.duration)}>
+          {says.toEnd({ time: storyTime(clock, scenario.duration) })}
+        </button>
+        <button
+          type="button"
+          className="link"
+          aria-disabled={reset.length === 0}
+          onClick={() => reset.length > 0 && tune(reset)}
+        >
+          {says.reset}
+        </button>
+      </div>
+      <ol className="plain-list decisions">
+        {decisions.map((decision) => (
+          <Row
+            key={decision.id}
+            says={says}
+            decision={decision}
+            what={textOf(shell, `decision.${decision.id}`) ?? capital(actPhrase({ hand }, decision))}
+            seen={seen(decision)}
+            onChange={(to) => tune([changeDecision(run, decision.id, to)])}
+          />
+        ))}
+      </ol>
+    </Panel>
+  );
+}
+
+/** The text `decision.ID.seen`, with its readings as they were just before that decision. */
+function useSeen(decisions: readonly Decision[]): (decision: Decision) => string | undefined {
+  const { system } = useShell();
+  const run = useApp((state) => state.run);
+  const templateOf = ({ id }: Decision) => textOf({ system }, `decision.${id}.seen`);
+  const before = ({ at }: Decision): Micros => Math.max(0, at - 1);
+  const explained = decisions.filter(templateOf);
+  const all = system?.record.readings ?? {};
+  const names = new Set(explained.flatMap((one) => readingsIn(templateOf(one)!)));
+  const readings = Object.fromEntries(Object.entries(all).filter(([name]) => names.has(name)));
+  const times = explained.map(before).toSorted((a, b) => a - b);
+  const { results } = useSampling('decisions', times.length > 0 ? [{ run, readings, times }] : []);
+  return (decision) => {
+    const template = templateOf(decision);
+    // Dashes hold the place of the numbers until they are measured.
+    const values =
+      results[0]?.[times.indexOf(before(decision))] ??
+      Object.fromEntries(Object.keys(readings).map((name) => [name, null]));
+    return template && filled(template, all, values);
+  };
+}
+
+function Row(props: {
+  readonly says: DecisionMessages;
+  readonly decision: Decision;
+  readonly what: string;
+  readonly seen: string | undefined;
+  readonly onChange: (to: { at: Micros } | { off: boolean }) => void;
+}) {
+  const { says, decision, what, seen, onChange } = props;
+  const { at, by, off = false } = decision;
+  const shell = useShell();
+  const clock = shell.system?.record.clock;
+  const end = useApp(({ scenario }) => Math.max(scenario.duration, at));
+  const isPast = useApp(({ playhead }) => playhead >= at);
+  const slider = useRef<HTMLInputElement>(null);
+  const [dragged, setDragged] = useState<Micros | null>(null);
+  // The run is replayed on release. React's onChange fires at every move; the DOM's own event does not.
+  useEffect(() => {
+    const input = slider.current!;
+    const commit = (): void => {
+      onChange({ at: input.valueAsNumber });
+      setDragged(null);
+    };
+    input.addEventListener('change', commit);
+    return () => input.removeEventListener('change', commit);
+  }, [onChange]);
+  const time = storyTime(clock, dragged ?? at);
+  return (
+    <li data-off={off ? '' : undefined} data-past={isPast && !off ? '' : undefined}>
+      <b className="decision-time">{time}</b>
+      <span className="decision-what">
+        <b>{textOf(shell, `by.${by}`) ?? by}:</b> {what}
+      </span>
+      <button
+        type="button"
+        className="button quiet"
+        aria-label={`${off ? says.restore : says.takeBack}: ${what}`}
+        onClick={() => onChange({ off: !off })}
+      >
+        {off ? says.restore : says.takeBack}
+      </button>
+      <input
+        ref={slider}
+        type="range"
+        aria-label={`${says.time}: ${what}`}
+        aria-valuetext={time}
+        disabled={off}
+        min={0}
+        max={end}
+        step={clock ? Math.ceil(clock.hour / 4) : end > 30_000_000 ? 1_000_000 : 100_000}
+        value={dragged ?? at}
+        onChange={({ target, nativeEvent }) =>
+          nativeEvent.type === 'input' && setDragged(target.valueAsNumber)
+        }
+      />
+      {seen && <small>{seen}</small>}
+    </li>
+  );
+}

@@ -1,0 +1,5 @@
+import type { Rows } from '../record.ts';
+
+export const rows = {
+  decisions: { label: { en: { title: 'Decisions' }, 'hi-Latn': { title: 'Faisle' }, hi: { title: 'फ़ैसले' } } },
+} satisfies Rows;

@@ -1,0 +1,98 @@
+/** A system's strategies by its variants. Each cell is measured from a run of its own, which it opens. */
+import { useMemo } from 'react';
+import { isMet } from '../../../engine/internal.ts';
+import type { SystemRecord } from '../../../engine/internal.ts';
+import { gridRun } from '../../../store/run/grid-runs.ts';
+import { moment } from '../../../words/format.ts';
+import { loadGrid } from '../../../words/load-grid.ts';
+import type { GridMessages } from '../../../words/load-grid.ts';
+import { useApp, useShell } from '../../base/context.ts';
+import { textOf } from '../../base/controls.ts';
+import { usePanelPart } from '../../base/late.ts';
+import { Panel } from '../../base/panel/panel.tsx';
+import { formatReading } from '../../base/system.ts';
+import { useSampling } from '../../base/use-sampling.ts';
+import { Grid, GridProgress } from './grid.tsx';
+import type { Cell } from './grid.tsx';
+
+export function GridPanel() {
+  const says = usePanelPart(loadGrid);
+  const record = useShell().system?.record;
+  return (
+    says && (
+      <Panel title={says.title}>
+        {record?.grid ? <SystemGrid says={says} record={record} grid={record.grid} /> : says.none}
+      </Panel>
+    )
+  );
+}
+
+function SystemGrid(props: {
+  readonly says: GridMessages;
+  readonly record: SystemRecord;
+  readonly grid: NonNullable<SystemRecord['grid']>;
+}) {
+  const { says, record, grid } = props;
+  const { rows, columns, cell: names, at = record.scenario.duration } = grid;
+  const shell = useShell();
+  const { actions } = shell.app;
+  const seed = useApp(({ run }) => run.seed);
+  const scenario = useApp(({ run }) => run.scenario);
+  const samples = useMemo(() => {
+    const readings = Object.fromEntries(names.map((name) => [name, record.readings[name]!]));
+    return rows.flatMap((row) =>
+      columns.map((column) => ({
+        run: gridRun(record, { scenario, seed }, row, column),
+        readings,
+        times: [at],
+      })),
+    );
+  }, [record, rows, columns, names, at, scenario, seed]);
+  const { results, status, start, stop } = useSampling('grid', samples);
+  const cell = (row: number, column: number): Cell => {
+    const result = results[row * columns.length + column];
+    const values = result && result[0];
+    return (
+      values &&
+      names.map((name) => {
+        const must = record.scoreboard?.find(({ reading }) => reading === name)?.must;
+        const value = values[name] ?? null;
+        return {
+          text: formatReading(record.readings[name]!, value),
+          failed: must !== undefined && value !== null && !isMet(must, values),
+        };
+      })
+    );
+  };
+  const open = (row: number, column: number): void => {
+    actions.openRun(samples[row * columns.length + column]!.run, at);
+    actions.play(false);
+    actions.openPanel(null);
+  };
+  const rowName = (id: string): string =>
+    [`choice.${id}`, ...(record.sliders ?? []).map((slider) => `slider.${slider.id}.${id}`)]
+      .flatMap((key) => textOf(shell, key) ?? [])
+      .at(0) ?? id;
+  return (
+    <>
+      <GridProgress
+        says={says}
+        done={results.length}
+        of={samples.length}
+        running={status === 'running'}
+        onStop={stop}
+        onStart={start}
+      />
+      {status === 'failed' && <p role="alert">{says.broke}</p>}
+      <Grid
+        says={says}
+        caption={says.lead({ seed, at: moment(at) })}
+        rows={rows.map(rowName)}
+        columns={columns.map((id) => textOf(shell, `variant.${id}`) ?? id)}
+        labels={names.map((name) => textOf(shell, `reading.${name}`) ?? name)}
+        cell={cell}
+        onOpen={open}
+      />
+    </>
+  );
+}

@@ -1,0 +1,113 @@
+/** A table of results with a button in each cell. It does not know where its numbers come from. */
+import type { GridMessages } from '../../../words/load-grid.ts';
+import './grid.css';
+
+export interface Figure {
+  readonly text: string;
+  readonly failed: boolean;
+}
+
+/** One figure for each label. Undefined: not measured yet. Null: the run could not be made. */
+export type Cell = readonly Figure[] | null | undefined;
+
+interface Props {
+  readonly says: GridMessages;
+  readonly caption: string;
+  readonly rows: readonly string[];
+  readonly columns: readonly string[];
+  readonly labels: readonly string[];
+  readonly cell: (row: number, column: number) => Cell;
+  readonly onOpen: (row: number, column: number) => void;
+}
+
+export function Grid({ says, caption, rows, columns, labels, cell, onOpen }: Props) {
+  const nameOf = (row: number, column: number): string => {
+    const figures = cell(row, column);
+    const values = figures?.map(
+      ({ text, failed }, i) => `${labels[i]}: ${text}${failed ? ` (${says.failed})` : ''}`,
+    );
+    const where = `${rows[row]}, ${columns[column]}`;
+    return [where, ...(values ?? [figures === null ? says.noRun : says.waiting])].join('. ');
+  };
+  return (
+    <div className="grid">
+      <table>
+        <caption>
+          {caption}
+          <span className="grid-legend">
+            {says.legend}
+            {labels.map((label, i) => (
+              <span key={i}>{`${i + 1}. ${label}`}</span>
+            ))}
+          </span>
+        </caption>
+        <thead>
+          <tr>
+            <td />
+            {columns.map((name, column) => (
+              <th key={column} scope="col">
+                {name}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((name, row) => (
+            <tr key={row}>
+              <th scope="row">{name}</th>
+              {columns.map((_, column) => (
+                <td key={column}>
+                  <button
+                    type="button"
+                    aria-label={nameOf(row, column)}
+                    disabled={cell(row, column) === null}
+                    onClick={() => onOpen(row, column)}
+                  >
+                    <Figures cell={cell(row, column)} labels={labels} />
+                  </button>
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+/** An empty cell has as many lines as a full one, so that the table does not move. */
+function Figures({ cell, labels }: { readonly cell: Cell; readonly labels: readonly string[] }) {
+  return labels.map((label, i) => (
+    <span key={i} title={label} data-failed={cell?.[i]?.failed ? '' : undefined}>
+      {cell?.[i]?.text ?? (cell === null ? '—' : '·')}
+    </span>
+  ));
+}
+
+export function GridProgress(props: {
+  readonly says: GridMessages;
+  readonly done: number;
+  readonly of: number;
+  readonly running: boolean;
+  readonly onStop: () => void;
+  readonly onStart: () => void;
+}) {
+  const { says, done, of, running, onStop, onStart } = props;
+  return (
+    <div className="grid-progress">
+      {/* It stays when all is measured: the focus may be on it. */}
+      <button
+        type="button"
+        className="button quiet"
+        aria-disabled={done === of}
+        onClick={running ? onStop : onStart}
+      >
+        {done === of ? says.done : running ? says.stop : says.resume}
+      </button>
+      <label>
+        <progress value={done} max={of} />
+        <span className="second">{says.runs({ n: done, of })}</span>
+      </label>
+    </div>
+  );
+}

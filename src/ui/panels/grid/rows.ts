@@ -1,0 +1,5 @@
+import type { Rows } from '../record.ts';
+
+export const rows = {
+  grid: { label: { en: { title: 'Compare all' }, 'hi-Latn': { title: 'Sabki tulna' }, hi: { title: 'सबकी तुलना' } } },
+} satisfies Rows;

@@ -1,0 +1,13 @@
+import type { DecisionMessages } from './en.ts';
+
+export const hi: DecisionMessages = {
+  title: 'फ़ैसले',
+  lead: 'कोई फ़ैसला हटाइए या उसका समय बदलिए: रन उन्हीं request के साथ दोबारा चलेगा।',
+  none: 'इस रन में कोई फ़ैसला नहीं है।',
+  clock: ({ hour }) => `घड़ी का एक घंटा रन के ${hour} हैं: देरी असली है, बस request कम हैं।`,
+  takeBack: 'हटाइए',
+  restore: 'फिर जोड़िए',
+  time: 'समय',
+  toEnd: ({ time }) => `अंत पर जाइए, ${time}`,
+  reset: 'सब पहले जैसा कीजिए',
+};

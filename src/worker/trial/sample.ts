@@ -1,0 +1,22 @@
+/** Simulates runs one after the other, and reports the readings of each. */
+import { simulationFor, valuesOf } from '../../engine/internal.ts';
+import type { FromTrial, Sample, SampleQuestion } from './messages.ts';
+
+function valuesAt({ run, readings, times }: Sample) {
+  const simulation = simulationFor(run, Object.values(readings));
+  return times.map((time) => {
+    simulation.runUntil(time);
+    return valuesOf(readings, simulation);
+  });
+}
+
+export function sample({ samples }: SampleQuestion, post: (message: FromTrial) => void): void {
+  for (const one of samples) {
+    try {
+      post({ kind: 'sampled', values: valuesAt(one) });
+    } catch {
+      // Settings that do not fit together spoil only their own run.
+      post({ kind: 'sampled', values: null });
+    }
+  }
+}
