@@ -24,7 +24,14 @@ export { endingOf, readingsForEndings } from './systems/story.ts';
 export type { Action, Ending, Try } from './systems/story.ts';
 export { startingScenario } from './systems/system.ts';
 export type { Claim, SystemRecord } from './systems/system.ts';
-export { evaluate } from './reading/evaluate.ts';
+export {
+  evaluate,
+  isObserved,
+  isOfOtherRun,
+  measurementsIn,
+  otherRun,
+} from './reading/evaluate.ts';
+export type { OtherRuns } from './reading/evaluate.ts';
 export type { NamedReading, Reading, Result } from './reading/types.ts';
 export { PLACEHOLDER, loadText, readingsIn, textIn } from './systems/text.ts';
 export type { SystemText } from './systems/text.ts';

@@ -42,6 +42,7 @@ export interface CableModel {
   readonly label: string;
   /** What hands did to it, as words for the style sheet. */
   readonly strain?: string;
+  readonly medium?: 'satellite';
 }
 
 export interface PersonModel {

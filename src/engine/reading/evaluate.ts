@@ -34,24 +34,42 @@ export function simulationFor(run: Run, readings: readonly Reading[], end?: Micr
   return createSimulation(run, { measured, chronicle: false, ...(end !== undefined && { end }) });
 }
 
-/** The same run up to the same moment under another mode, or another strategy, which brings its own mode. */
-function under({ strategy, mode, ...own }: Measurement, { run, now }: Simulation): Simulation {
+/**
+ * The same run under another mode, or another strategy. A strategy brings its own mode, and its settings take the
+ * place of the run's own of the same fields.
+ */
+export function otherRun({ strategy, mode }: OtherRun, { run, scenario }: Simulation): Run {
   const { mode: _, ...rest } = run;
-  const chosen = strategy === undefined ? [] : [{ path: STRATEGY, value: strategy }];
-  const settings = [...run.settings, ...chosen];
-  const other = simulationFor({ ...rest, settings, ...(mode && { mode }) }, [own]);
-  other.runUntil(now);
-  return other;
+  if (strategy === undefined) return { ...rest, ...(mode && { mode }) };
+  const { strategies = {} } = scenario;
+  const own = Object.hasOwn(strategies, strategy) ? strategies[strategy]! : [];
+  const paths = new Set([STRATEGY, ...own.map(({ path }) => path)]);
+  const settings = run.settings.filter(({ path }) => !paths.has(path));
+  return {
+    ...rest,
+    settings: [...settings, { path: STRATEGY, value: strategy }],
+    ...(mode && { mode }),
+  };
 }
 
+/** Gives the other run of a measurement, simulated up to the moment of `simulation`. */
+export type OtherRuns = (measurement: Measurement, simulation: Simulation) => Simulation;
+
+const fromTheStart: OtherRuns = (measurement, simulation) => {
+  const { strategy: _, mode: __, ...own } = measurement;
+  const other = simulationFor(otherRun(measurement, simulation), [own]);
+  other.runUntil(simulation.now);
+  return other;
+};
+
 /** Changes nothing in the simulation. Throws for a `strategy` that its scenario does not have. */
-export function evaluate(reading: Operand, simulation: Simulation): Result {
+export function evaluate(reading: Operand, simulation: Simulation, under = fromTheStart): Result {
   if (typeof reading === 'number') return { value: reading, operations: [] };
   if (!('op' in reading)) {
     const run = isOfOtherRun(reading) ? under(reading, simulation) : simulation;
     return MEASURES[reading.measure](run, reading as never);
   }
-  const parts = reading.of.map((part) => evaluate(part, simulation));
+  const parts = reading.of.map((part) => evaluate(part, simulation, under));
   const values = parts.flatMap(({ value }) => value ?? []);
   const [first, ...others] = values;
   if (first === undefined || values.length < parts.length) return { value: null, operations: [] };
@@ -65,6 +83,8 @@ export function evaluate(reading: Operand, simulation: Simulation): Result {
         value: first - sum(others),
         operations: operations.filter((id) => !ofOthers.has(id)),
       };
+    case 'times':
+      return { value: values.reduce((a, b) => a * b), operations };
     case 'min':
     case 'max':
       return parts[values.indexOf(Math[reading.op](...values))]!;

@@ -54,6 +54,7 @@ const filter = {
   reason: optional(v.picklist(REASONS)),
   from: optional(moment),
   to: optional(moment),
+  last: optional(time),
   within: optional(time),
   above: optional(amount),
   stage: names,
@@ -102,7 +103,7 @@ function readingWith(more: v.ObjectEntries) {
     );
   const operation = v.variant(
     'op',
-    ['plus', 'minus', 'min', 'max', 'ratio'].map((op) =>
+    ['plus', 'minus', 'times', 'min', 'max', 'ratio'].map((op) =>
       v.strictObject({ op: v.literal(op), of: parts(op === 'ratio' ? 2 : MEASURES_MAX), ...more }),
     ),
   );

@@ -43,7 +43,10 @@ const wasOffline = ({ id, reply }: OperationRecord): boolean =>
 export function operationsOf(simulation: Simulation, filter: Filter): OperationRecord[] {
   const { scenario, flows } = simulation;
   const { operation, outcome, reason, within, above, stage, calls, offline, minority } = filter;
-  const from = timeOf(filter.from ?? 0, simulation);
+  const from = Math.max(
+    timeOf(filter.from ?? 0, simulation),
+    simulation.now - (filter.last ?? Infinity),
+  );
   const to = timeOf(filter.to ?? Infinity, simulation);
   const stages = new Map(stage ? paymentsIn(simulation).map((one) => [one.id, one.stage]) : []);
   const succeeded = ({ id }: OperationRecord, call: string): boolean =>

@@ -28,6 +28,8 @@ export interface Filter extends ReplicaFilter {
   /** Invoked at `from` or later, and before `to`. */
   readonly from?: Moment;
   readonly to?: Moment;
+  /** Invoked at most this long ago. */
+  readonly last?: Micros;
   /** Finished this soon after its invocation. */
   readonly within?: Micros;
   /** For more than this amount. */
@@ -109,7 +111,7 @@ export type Measurement = {
 
 export type Reading =
   | Measurement
-  | { readonly op: 'plus' | 'minus' | 'min' | 'max'; readonly of: readonly Operand[] }
+  | { readonly op: 'plus' | 'minus' | 'times' | 'min' | 'max'; readonly of: readonly Operand[] }
   | { readonly op: 'ratio'; readonly of: readonly [Operand, Operand] };
 
 export type Operand = Reading | number;

@@ -53,6 +53,7 @@ export function expandCrowd(scenario: Scenario): Scenario {
   const keys = Array.from({ length: walletCount(crowd) }, (_, index) => crowdWallet(index));
   const wallets = Object.fromEntries(keys.map((key) => [key, crowd.balance]));
   const taken = new Set(scenario.clients.map(({ id }) => id));
+  const added = customers(scenario, crowd, keys).filter(({ id }) => !taken.has(id));
   return {
     ...scenario,
     services: {
@@ -60,10 +61,7 @@ export function expandCrowd(scenario: Scenario): Scenario {
       // Phones' wallets first: links name keys by position.
       [used]: { ...service, initial: { ...service.initial, ...absent(wallets, service) } },
     },
-    clients: [
-      ...scenario.clients,
-      ...customers(scenario, crowd, keys).filter(({ id }) => !taken.has(id)),
-    ],
+    clients: crowd.first ? [...added, ...scenario.clients] : [...scenario.clients, ...added],
   };
 }
 

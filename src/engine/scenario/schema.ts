@@ -67,6 +67,7 @@ const fibre = v.strictObject({
   loss: v.exactOptional(number(0, 1)),
   duplication: v.exactOptional(number(0, 1)),
   capacity: v.exactOptional(integer(LIMITS.capacityMin, LIMITS.capacity)),
+  medium: v.exactOptional(v.picklist(['satellite'])),
 });
 
 const host = v.strictObject({
@@ -146,6 +147,7 @@ const client = v.strictObject({
 
 const crowd = v.strictObject({
   size: integer(0, LIMITS.clients),
+  first: v.exactOptional(v.boolean()),
   service: v.exactOptional(id),
   at: v.exactOptional(list(v.strictObject({ site: id, host: id }), LIMITS.hosts, 1)),
   keys: v.exactOptional(integer(1, LIMITS.keys)),

@@ -63,6 +63,8 @@ export interface Fibre {
   duplication?: number;
   /** Bytes a second, each way: larger messages take longer. Absent = size takes no time. */
   capacity?: number;
+  /** Only changes how the map draws it. Absent: a cable. */
+  medium?: 'satellite';
 }
 
 export interface Host {
@@ -186,6 +188,8 @@ export interface Workload {
 export interface Crowd {
   /** Customers; 0 = nobody. */
   size: number;
+  /** Its customers are numbered before the scenario's clients, so that adding a client leaves their requests as they are. */
+  first?: boolean;
   /** Default: the scenario's first. */
   service?: string;
   /** Where they stand and who coordinates for them, in turn; default: at each host of the service. */

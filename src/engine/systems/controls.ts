@@ -1,4 +1,5 @@
 /** What a system lets the user choose, and the numbers that it shows beside the dashboard. */
+import type { Micros } from '../model.ts';
 import type { Condition } from '../reading/conditions.ts';
 import type { Setting } from '../scenario/types.ts';
 
@@ -41,6 +42,8 @@ export interface Controls extends ViewControls {
     readonly rows: readonly string[];
     readonly columns: readonly string[];
     readonly cell: readonly string[];
+    /** When the cells are measured, and where their runs open. Absent: at the end. */
+    readonly at?: Micros;
   };
 }
 

@@ -268,11 +268,11 @@ class Checker {
   private *grid(): Found {
     const { grid, variants } = this.system;
     if (!grid) return;
+    // A cell's run has to open on the page, which has no fault that waits for a state.
+    const columns = Object.keys(variants).filter((id) => !variants[id]!.crashLeader);
     const wrong = [
       ...grid.rows.map((id, i) => among('strategy', id, this.strategies, `grid.rows.${i}`)),
-      ...grid.columns.map((id, i) =>
-        among('variant', id, Object.keys(variants), `grid.columns.${i}`),
-      ),
+      ...grid.columns.map((id, i) => among('variant', id, columns, `grid.columns.${i}`)),
       ...grid.cell.map((id, i) => this.reading(id, `grid.cell.${i}`)),
     ];
     yield* wrong;

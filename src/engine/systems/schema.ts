@@ -153,6 +153,7 @@ const grid = fieldsOf<Required<Controls>['grid']>({
   rows: list(word, LIMITS.strategies, 1),
   columns: list(word, MOST.variants, 1),
   cell: list(word, MOST.scoreboard, 1),
+  at: optional(time),
 });
 
 export const ownScenario = v.omit(scenarioSchema, ['system']);
@@ -165,6 +166,9 @@ export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
   ...ofView,
   views: optional(list(fieldsOf<View>({ service: word, key, ...ofView }), MOST.views)),
   sliders: optional(list(slider, MOST.sliders)),
+  clock: optional(
+    fieldsOf<Required<SystemRecord>['clock']>({ hour: micros(1000, LIMITS.duration) }),
+  ),
   tries: optional(list(oneTry, MOST.tries)),
   endings,
   readings: optional(named(namedReading, MOST.readings), {}),

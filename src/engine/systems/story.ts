@@ -54,6 +54,8 @@ export interface Try {
 }
 
 export interface Story {
+  /** The story's own time, which starts at midnight: how much of the run one of its hours is. */
+  readonly clock?: { readonly hour: Micros };
   readonly tries?: readonly Try[];
   /** The first that holds sums up the run. */
   readonly endings?: readonly Ending[];

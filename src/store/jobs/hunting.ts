@@ -96,7 +96,8 @@ export function createHunt(app: App, open: OpenTrial): Hunt {
       else if (message.kind === 'caught') {
         next.set(mistake, message.caught.seed + 1);
         show(message.caught, store.getState().runs, telling);
-      } else store.setState({ runs: message.runs, broken: message.kind === 'broken' });
+      } else if (message.kind !== 'sampled')
+        store.setState({ runs: message.runs, broken: message.kind === 'broken' });
     };
     const died = (): void => end({ failed: 'broke' });
     try {

@@ -106,7 +106,8 @@ export function optionInForce(control: Control, state: Chosen): Option | undefin
     return setting?.value ?? valueAt(scenario, path) ?? valueAt(control.base, path);
   };
   const holds = (option: Option, path: string): boolean =>
-    isSame(valueNow(path), valueUnder(control, option, path));
+    // A switch that is not set is off.
+    isSame(valueNow(path) ?? false, valueUnder(control, option, path) ?? false);
   const paths = pathsOf(control);
   const exact = options.find((option) => paths.every((path) => holds(option, path)));
   if (exact) return exact;

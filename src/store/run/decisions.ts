@@ -18,10 +18,16 @@ const DECISION_PATH = /^timeline\.[^.]+\.(at|off)$/;
 
 /** The changes that put all decisions back to what the scenario and its strategy say. */
 export const resetDecisions = ({ settings }: Run): Change[] =>
-  settings.filter(({ path }) => DECISION_PATH.test(path)).map(({ path }) => ({ path, value: null }));
+  settings
+    .filter(({ path }) => DECISION_PATH.test(path))
+    .map(({ path }) => ({ path, value: null }));
 
 /** Where the scenario or its strategy already says so, the run's own setting is removed. */
-export function changeDecision(run: Run, id: string, to: { at: Micros } | { off: boolean }): Change {
+export function changeDecision(
+  run: Run,
+  id: string,
+  to: { at: Micros } | { off: boolean },
+): Change {
   const path = `timeline.${id}.${'at' in to ? 'at' : 'off'}`;
   const settings = run.settings.filter((setting) => setting.path !== path);
   const { at, off = false } = decisionsOf({ ...run, settings }).find((one) => one.id === id) ?? {};

@@ -5,29 +5,36 @@ import { runOf } from '../../engine/internal.ts';
 import type { SystemRecord } from '../../engine/internal.ts';
 
 /**
- * `base` is a run of the system. Where it can be, the variant is said as settings of that run's scenario, so that
- * the link is short and the page's controls find their options. A name that is no strategy, or no variant, stands
- * for the scenario as it is.
+ * `base` is a run of the system. Where it can be, the variant is given as settings of that run's scenario, so that
+ * the link is short and the page's controls find their options.
  */
-export function gridRun(record: SystemRecord, base: Pick<Run, 'scenario' | 'seed'>, row: string, column: string): Run {
+export function gridRun(
+  record: SystemRecord,
+  base: Pick<Run, 'scenario' | 'seed'>,
+  strategy: string,
+  variant: string,
+): Run {
   const { strategies = {}, services } = record.scenario;
-  const setup = {
-    ...(Object.hasOwn(strategies, row) && { strategy: row }),
-    ...(Object.hasOwn(record.variants, column) && { variant: column }),
-  };
-  const whole = runOf(record, setup, base.seed);
-  const { settings = [], only, timeline } = setup.variant ? record.variants[column]! : {};
-  if (only || timeline || record.freePlay) return whole;
+  const whole = runOf(record, { strategy, variant }, base.seed);
+  const { settings = [], only, timeline } = record.variants[variant]!;
+  if (only || timeline || record.freePlay) {
+    // A system from a file travels with its scenario.
+    const { system } = typeof base.scenario === 'string' ? {} : base.scenario;
+    return system && typeof whole.scenario !== 'string'
+      ? { ...whole, scenario: { ...whole.scenario, system } }
+      : whole;
+  }
   // A variant comes before the strategy, and a run's settings after it.
-  const overridden = new Set((setup.strategy ? strategies[row]! : []).map(({ path }) => path));
+  const overridden = new Set(strategies[strategy]!.map(({ path }) => path));
   const own = (settings as readonly Setting[]).filter(({ path }) => !overridden.has(path));
   // A mode that is a setting would override the mode row.
-  const [[id, service], other] = Object.entries(services) as [[string, { switchable?: boolean }], unknown];
-  const ofMode = !other && service.switchable && own.find(({ path }) => path === `services.${id}.mode`);
-  const mode = ofMode && MODES.find((each) => each === ofMode.value);
+  const [id = '', ...others] = Object.keys(services);
+  const isSwitchable = others.length === 0 && services[id]!.switchable === true;
+  const ofMode = own.find(({ path }) => isSwitchable && path === `services.${id}.mode`);
+  const mode = MODES.find((each) => each === ofMode?.value);
   return {
     ...whole,
-    scenario: typeof base.scenario === 'string' ? base.scenario : record.scenario,
+    scenario: base.scenario,
     ...(mode && { mode }),
     settings: [...whole.settings, ...own.filter((one) => one !== ofMode)],
   };

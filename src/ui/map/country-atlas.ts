@@ -9,7 +9,7 @@ import { besideOf, nodesOf } from '../told/drawn-stage.ts';
 import { hasDrawnBanks, withBanks } from './bank-atlas.ts';
 import { citySigns } from './city-signs.ts';
 import { hasFiveCities, withFiveCities } from './five-cities-atlas.ts';
-import { BOW, cornersOf, signOn } from './scenario-atlas.ts';
+import { BOW, SATELLITE_BOW, cornersOf, signOn } from './scenario-atlas.ts';
 import type { SignedAtlas } from './use-atlas.ts';
 
 /** A rack's distance from its place, in drawing units, and the angle between two of them. */
@@ -131,9 +131,11 @@ function cablesOf(
   racks: Readonly<Record<string, unknown>>,
   nodeAt: (site: string) => string,
 ): MapAtlas['cables'] {
-  return fibres.map(({ id, a, b }, i) => {
+  return fibres.map(({ id, a, b, medium }, i) => {
     const stub = racks[nodeAt(a)] !== undefined || racks[nodeAt(b)] !== undefined;
-    const bow = stub ? 0 : (BOWS[id] ?? (i % 2 === 0 ? BOW : -BOW));
+    const beside = medium && fibres.find((one) => one.a === a && one.b === b && !one.medium);
+    const usual = stub ? 0 : (BOWS[beside?.id ?? id] ?? (i % 2 === 0 ? BOW : -BOW));
+    const bow = medium ? (usual < 0 ? -1 : 1) * SATELLITE_BOW : usual;
     return { fibre: id, a: nodeAt(a), b: nodeAt(b), bow: { wide: bow, phone: bow } };
   });
 }

@@ -85,6 +85,23 @@ function Snip({ layout, curve, cut }: { layout: MapLayout; curve: CableCurve; cu
   );
 }
 
+/** In the middle of its link: a body between two solar panels, crossed out while the link is down. */
+function Satellite(props: { layout: MapLayout; curve: CableCurve; isDown: boolean }) {
+  const { x, y } = pointAt(props.curve, 500);
+  return (
+    <g
+      className="map-satellite"
+      transform={`translate(${x.toFixed(1)} ${y.toFixed(1)}) scale(${props.layout.unit / 14})`}
+    >
+      <path
+        transform="rotate(-35)"
+        d="M-3.5-5h7v10h-7zM-15-4h9v8h-9zM6-4h9v8H6zM-6 0h2.5m7 0H6M-10.5-4v8m21-8v8M0 5v3m-3.5 2q3.5-4 7 0"
+      />
+      {props.isDown && <path className="map-satellite-down" d="M-9-9 9 9M9-9-9 9" />}
+    </g>
+  );
+}
+
 function Cable({ layout, curve, cable, marked, died, onPick }: CableProps) {
   const cut = marked ?? (cable.state === 'cut' ? cable.where : null);
   const { unit, cableWidth } = layout;
@@ -111,6 +128,7 @@ function Cable({ layout, curve, cable, marked, died, onPick }: CableProps) {
       aria-label={cable.label}
       data-fibre={cable.fibre}
       data-strain={cable.strain}
+      data-medium={cable.medium}
       onKeyDown={onKeyDown}
     >
       <path className="map-hit" d={whole} />
@@ -123,7 +141,8 @@ function Cable({ layout, curve, cable, marked, died, onPick }: CableProps) {
       {parts.map((d, i) => (
         <path key={`w${i}`} className="map-core map-wire" d={d} strokeWidth={cableWidth} />
       ))}
-      {cut !== null && (
+      {cable.medium && <Satellite layout={layout} curve={curve} isDown={cut !== null} />}
+      {cut !== null && !cable.medium && (
         <>
           <FrayedEnd layout={layout} curve={curve} cut={cut} end={Math.max(0, cut - gap)} />
           <FrayedEnd layout={layout} curve={curve} cut={cut} end={Math.min(1000, cut + gap)} />

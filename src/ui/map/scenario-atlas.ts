@@ -15,6 +15,8 @@ import type { Drawn } from './far.ts';
 const LEAST_SPAN = 0.04;
 /** Cables without a drawn route bend a little, so that a second one between the same places shows. */
 export const BOW = 0.12;
+/** A satellite link arches clear of the cable between the same places. */
+export const SATELLITE_BOW = 0.45;
 const BELOW: SignSpot = { side: 'south', dx: -5.5, dy: 0.9 };
 const PINS = [
   { dx: 2.15, dy: -1.55 },
@@ -75,7 +77,7 @@ export function atlasOf(scenario: Scenario): MapAtlas {
 function cablesOf({ fibres }: Scenario, nodeAt: (site: string) => string): MapAtlas['cables'] {
   return fibres.map((fibre, i) => {
     const drawn = drawnRoute(fibre);
-    const bow = i % 2 === 0 ? BOW : -BOW;
+    const bow = fibre.medium ? SATELLITE_BOW : i % 2 === 0 ? BOW : -BOW;
     return {
       fibre: fibre.id,
       a: nodeAt(fibre.a),

@@ -1,6 +1,7 @@
 export const en = {
   title: 'Compare all',
-  lead: ({ seed, at }: { seed: number; at: string }) => `Each cell is a run of its own (seed ${seed}), measured at ${at}. Press one to open it on the map.`,
+  lead: ({ seed, at }: { seed: number; at: string }) =>
+    `Each cell is a run of its own (seed ${seed}), measured at ${at}. Press one to open it on the map.`,
   legend: 'In a cell, from the top:',
   none: 'This system has nothing to compare.',
   failed: 'target missed',

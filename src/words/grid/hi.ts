@@ -2,7 +2,8 @@ import type { GridMessages } from './en.ts';
 
 export const hi: GridMessages = {
   title: 'सबकी तुलना',
-  lead: ({ seed, at }) => `हर खाना एक अलग रन है (seed ${seed}), जो ${at} पर नापा गया है। किसी को दबाइए, वह नक्शे पर खुलेगा।`,
+  lead: ({ seed, at }) =>
+    `हर खाना एक अलग रन है (seed ${seed}), जो ${at} पर नापा गया है। किसी को दबाइए, वह नक्शे पर खुलेगा।`,
   legend: 'हर खाने में, ऊपर से:',
   none: 'इस सिस्टम में तुलना के लिए कुछ नहीं है।',
   failed: 'लक्ष्य पूरा नहीं हुआ',

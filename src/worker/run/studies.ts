@@ -9,6 +9,7 @@ import type { Micros, Run, Simulation } from '../../engine/index.ts';
 import { differences } from './differences.ts';
 import { createSimulation } from './judged.ts';
 import type { Found, Study, Tape } from './messages.ts';
+import { OtherRunCache } from './other-runs.ts';
 import { shownKey } from './picture.ts';
 import { RunHost, STRIDE } from './run-host.ts';
 import type { HostPorts } from './run-host.ts';
@@ -48,6 +49,7 @@ export class Scholar {
   private other: { readonly branch: number; readonly host: RunHost } | null = null;
   /** What is marked on the line of time is asked for as long as the run plays. */
   private marked: { readonly run: Run; readonly steps: StepKeeper; until: Micros } | null = null;
+  private readonly otherRuns = new OtherRunCache();
 
   constructor(host: RunHost, ports: HostPorts, tell: Tell) {
     this.host = host;
@@ -89,7 +91,7 @@ export class Scholar {
 
   private *answer(study: Exclude<Study, Of<'no-step'>>): Work {
     if (study.kind === 'marks') this.mark(study);
-    else if (study.kind === 'readings') this.read(study);
+    else if (study.kind === 'readings') yield* this.read(study);
     else if (study.kind === 'differ') yield* this.differ(study);
     else if (study.direction < 0) {
       const at = nextStep(stepsOf(this.host.ahead)[study.by], study.from, -1);
@@ -110,15 +112,19 @@ export class Scholar {
     this.tell({ kind, edges, known, counts: countsOf(steps, edges, known) });
   }
 
-  private read({ kind, time, readings }: Of<'readings'>): void {
+  private *read({ kind, time, readings }: Of<'readings'>): Work {
     const { host } = this;
-    const simulation = host.at(Math.min(time, host.ahead.now));
+    const at = Math.min(time, host.ahead.now);
+    const requests = readings.map((json) => JSON.parse(json) as Reading | { casesOf: Reading });
+    const ofValues = requests.filter((one): one is Reading => !('casesOf' in one));
+    const under = yield* this.otherRuns.catchUp(ofValues, host.at(at));
+    const simulation = host.at(at);
     const values: Record<string, number | null> = {};
     const cases: Record<string, CaseGroup[]> = {};
-    for (const json of readings) {
-      const request = JSON.parse(json) as Reading | { casesOf: Reading };
+    for (const [i, json] of readings.entries()) {
+      const request = requests[i]!;
       if ('casesOf' in request) cases[json] = casesOf(request.casesOf, simulation);
-      else values[json] = evaluate(request, simulation).value;
+      else values[json] = evaluate(request, simulation, under).value;
     }
     this.tell({ kind, values, cases });
   }

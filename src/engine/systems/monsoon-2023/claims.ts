@@ -10,7 +10,6 @@ const available = (site: string) => ({ measure: 'availability', ...orders, site 
 
 export const READINGS = {
   'andheri-availability': { ...available('andheri'), unit: 'share' },
-  'andheri-unanswered': { measure: 'unanswered', ...orders, site: 'andheri', unit: 'count' },
   'lowest-elsewhere': {
     op: 'min',
     of: ['nariman-point', 'worli', 'bkc', 'vashi'].map(available),

@@ -1,10 +1,14 @@
 import type { SystemRecord } from '../system.ts';
 import { CLAIMS, READINGS } from './claims.ts';
+import { CONTROLS, SCOREBOARD_READINGS } from './controls.ts';
 import { monsoon } from './scenario.ts';
+import { STORY, STORY_READINGS } from './story.ts';
 
 export const MONSOON: SystemRecord = {
   scenario: monsoon,
   variants: {},
-  readings: READINGS,
+  readings: { ...READINGS, ...SCOREBOARD_READINGS, ...STORY_READINGS },
   claims: CLAIMS,
+  ...CONTROLS,
+  ...STORY,
 };

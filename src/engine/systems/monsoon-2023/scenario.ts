@@ -71,6 +71,23 @@ const payers = PLACES.map((site) =>
   person(`payer-${site}`, site, 'pay', { keys: [`wallet-${site}`], payMin: 10, payMax: 100 }),
 );
 
+/** They do nothing by themselves. */
+const phone = (id: string, site: string, service: string, key: string): ClientSettings => ({
+  id,
+  site,
+  service,
+  host: site,
+  access: CITY_ACCESS,
+  deadline: ms(600),
+  key,
+});
+const phones = [
+  phone('asha', 'nariman-point', 'orders', ORDERS[0]!),
+  phone('ravi', 'andheri', 'orders', ORDERS[0]!),
+  phone('meera', 'nariman-point', 'pay', 'wallet-andheri'),
+  phone('kabir', 'andheri', 'pay', 'wallet-andheri'),
+];
+
 const decisions = (off: boolean): Setting[] => [
   { path: 'timeline.to-ap.off', value: off },
   { path: 'timeline.to-cp.off', value: off },
@@ -98,7 +115,7 @@ export const monsoon: Scenario = {
       20_000,
     ),
   },
-  clients: [...customers, ...payers],
+  clients: [...customers, ...payers, ...phones],
   cuts: mumbai.cuts,
   timeline: [
     { id: 'first-cut', by: 'rain', kind: 'cut', at: hour(2.5), fibres: ['western-line'] },

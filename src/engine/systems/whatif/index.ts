@@ -1,7 +1,9 @@
 import { ms } from '../../scenario/common.ts';
 import type { SystemRecord } from '../system.ts';
 import { CLAIMS, READINGS } from './claims.ts';
+import { CONTROLS, SCOREBOARD_READINGS } from './controls.ts';
 import { whatif } from './scenario.ts';
+import { STORY, STORY_READINGS } from './story.ts';
 
 const AP = { path: 'services.main.mode', value: 'ap' };
 const WHOLE = whatif.timeline.map(({ id }) => ({ path: `timeline.${id!}.off`, value: true }));
@@ -15,6 +17,7 @@ const leader = (host: string) => ({
 export const WHATIF: SystemRecord = {
   scenario: whatif,
   variants: {
+    cp: {},
     ap: { settings: [AP] },
     // Latency under CP depends on the leader's city, which the seed would otherwise choose.
     'whole-mumbai': { settings: [...WHOLE, leader('mumbai-1')] },
@@ -22,6 +25,8 @@ export const WHATIF: SystemRecord = {
     'whole-bengaluru': { settings: [...WHOLE, leader('bengaluru-1')] },
     'whole-ap': { settings: [...WHOLE, AP] },
   },
-  readings: READINGS,
+  readings: { ...READINGS, ...SCOREBOARD_READINGS, ...STORY_READINGS },
   claims: CLAIMS,
+  ...CONTROLS,
+  ...STORY,
 };

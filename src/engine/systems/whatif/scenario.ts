@@ -4,19 +4,23 @@
  */
 import type { Micros } from '../../model.ts';
 import { NO_CROWD, cable, ms } from '../../scenario/common.ts';
+import { crowdWallet } from '../../scenario/crowd.ts';
 import { INDIA_CUTS, INDIA_FIBRES, india } from '../../scenario/library/india.ts';
 import type { Scenario, Setting } from '../../scenario/types.ts';
 
+export const WALLET = crowdWallet(0);
+
 const DELHI_OFF = INDIA_CUTS[0]!;
-const DELHI_SATELLITES = DELHI_OFF.fibres.map((id) => `${id}-satellite`);
+export const DELHI_SATELLITES = DELHI_OFF.fibres.map((id) => `${id}-satellite`);
 
 /**
  * Low orbit, 550 km up: light needs 7.5 ms from Mumbai to Delhi, and ground stations are assumed to take the
  * rest. Each link is slower than the cable beside it, so it carries nothing while that cable works.
  */
-const SATELLITES = INDIA_FIBRES.slice(0, 3).map(({ id, a, b }) =>
-  cable(`${id}-satellite`, a, b, ms(25), ms(35)),
-);
+const SATELLITES = INDIA_FIBRES.slice(0, 3).map(({ id, a, b }) => ({
+  ...cable(`${id}-satellite`, a, b, ms(25), ms(35)),
+  medium: 'satellite' as const,
+}));
 
 const between = (path: string, min: Micros, max = min): Setting[] => [
   { path: `${path}.min`, value: min },
@@ -27,8 +31,14 @@ const delay = (fibre: string, min: Micros, max = min): Setting[] =>
 
 /** A 4G phone, assumed. */
 const PHONE = { kind: 'uniform', min: ms(18), max: ms(22) } as const;
+/** They share a wallet of the crowd, and do nothing by themselves. */
+const PHONES = india.clients.slice(0, 2).map((one) => ({ ...one, key: WALLET, access: PHONE }));
+const access = (min: Micros, max = min): Setting[] =>
+  ['crowd', ...PHONES.map(({ id }) => `clients.${id}`)].flatMap((who) =>
+    between(`${who}.access`, min, max),
+  );
 /** ITU-R M.2160 aims at 0.1 to 1 ms over the air for 6G. */
-const RADIO = between('crowd.access', 100, ms(1));
+const RADIO = access(100, ms(1));
 
 const SATELLITES_STAY_UP: Setting[] = [
   { path: 'timeline.satellites-down.off', value: true },
@@ -43,12 +53,13 @@ export const whatif: Scenario = {
   ...india,
   name: 'whatif',
   fibres: [...INDIA_FIBRES, ...SATELLITES],
-  services: { main: { ...india.services['main']!, initial: {} } },
-  clients: [],
+  services: { main: { ...india.services['main']!, initial: { [WALLET]: NO_CROWD.balance } } },
+  clients: PHONES,
   crowd: {
     ...NO_CROWD,
     at: india.crowd!.at!,
     size: 60,
+    first: true,
     skew: 0,
     access: PHONE,
   },
@@ -57,13 +68,13 @@ export const whatif: Scenario = {
     { id: 'cables-only', fibres: DELHI_OFF.fibres, groups: [] },
   ],
   timeline: [
-    { id: 'cables-cut', kind: 'cut', at: ms(10_000), fibres: DELHI_OFF.fibres },
-    { id: 'satellites-down', kind: 'cut', at: ms(10_000), fibres: DELHI_SATELLITES },
-    { id: 'cables-repaired', kind: 'heal', at: ms(30_000), fibres: DELHI_OFF.fibres },
-    { id: 'satellites-up', kind: 'heal', at: ms(30_000), fibres: DELHI_SATELLITES },
+    { id: 'cables-cut', by: 'storm', kind: 'cut', at: ms(10_000), fibres: DELHI_OFF.fibres },
+    { id: 'satellites-down', by: 'storm', kind: 'cut', at: ms(10_000), fibres: DELHI_SATELLITES },
+    { id: 'cables-repaired', by: 'crew', kind: 'heal', at: ms(30_000), fibres: DELHI_OFF.fibres },
+    { id: 'satellites-up', by: 'crew', kind: 'heal', at: ms(30_000), fibres: DELHI_SATELLITES },
   ],
   strategies: {
-    today: between('crowd.access', PHONE.min, PHONE.max),
+    today: access(PHONE.min, PHONE.max),
     radio: RADIO,
     // Fibre without detours: 1,148, 845 and 1,740 km at 200 km a millisecond.
     straight: [
@@ -73,7 +84,7 @@ export const whatif: Scenario = {
       ...delay('delhi-bengaluru', 8700),
     ],
     // The engine's smallest step; no physics allows it.
-    nothing: [...between('crowd.access', 1), ...INDIA_FIBRES.flatMap(({ id }) => delay(id, 1))],
+    nothing: [...access(1), ...INDIA_FIBRES.flatMap(({ id }) => delay(id, 1))],
     'low-satellites': SATELLITES_STAY_UP,
     // Geostationary: 35,786 km up and down again take 239 ms.
     'high-satellite': [

@@ -198,6 +198,7 @@ function cable(words: Messages, state: MapState, fibre: Scenario['fibres'][numbe
     name,
     state: where !== undefined ? 'cut' : asked ? 'asked' : 'normal',
     where: where ?? 500,
+    ...(fibre.medium && { medium: fibre.medium }),
     label: words.map.cable({
       name,
       a: placeName(words, fibre.a),

@@ -5,7 +5,7 @@ import { rows as decisions } from '../../panels/decisions/rows.ts';
 import { rows as grid } from '../../panels/grid/rows.ts';
 
 /** Also those that are taken back, which the scenario on screen no longer has. */
-export function useHasDecisions(): boolean {
+function useHasDecisions(): boolean {
   const record = useShell().system?.record;
   return useApp(({ run, scenario }) =>
     [scenario, run.scenario, record?.freePlay ? '' : record?.scenario].some(
@@ -25,6 +25,7 @@ export function StoryLinks() {
     <button
       type="button"
       className="story-link"
+      data-panel={panel}
       aria-label={title}
       aria-expanded={open === panel}
       onClick={() => openPanel(open === panel ? null : panel)}

@@ -9,6 +9,7 @@ import { useLate } from '../../base/late.ts';
 import { useSubject } from '../../base/use-subject.ts';
 import { hurry, show } from '../../panels/systems/show.ts';
 import { titleOf, useSaid } from '../../panels/systems/use-said.ts';
+import { StoryLinks } from './story-links.tsx';
 import './story.css';
 
 export function Story() {
@@ -21,7 +22,7 @@ export function Story() {
   const isRoom = useScreen(({ room }) => room);
   const name = system ? (system.text['name'] ?? id) : says?.scenarios[id]?.name;
   useSubject(isLesson ? null : (name ?? null));
-  if (!says || !system) return null;
+  if (!says || !system) return <StoryLinks />;
   const { tries = [] } = system.record;
   return (
     <section className="system-story" aria-label={says.tries}>
@@ -43,6 +44,7 @@ export function Story() {
           <TryCaption says={says} tries={tries} />
         </>
       )}
+      <StoryLinks />
     </section>
   );
 }

@@ -4,7 +4,7 @@ import type { Micros } from '../../../engine/index.ts';
 import { readingsIn } from '../../../engine/internal.ts';
 import { changeDecision, decisionsOf, resetDecisions } from '../../../store/run/decisions.ts';
 import type { Decision } from '../../../store/run/decisions.ts';
-import { duration } from '../../../words/format.ts';
+import { duration, wholeSeconds } from '../../../words/format.ts';
 import { loadDecisions } from '../../../words/load-decisions.ts';
 import type { DecisionMessages } from '../../../words/load-decisions.ts';
 import { loadHands } from '../../../words/load-hands.ts';
@@ -39,7 +39,10 @@ export function DecisionsPanel() {
     <Panel title={says.title}>
       <p className="decisions-lead">
         {decisions.length > 0 ? says.lead : says.none}{' '}
-        {clock && says.clock({ hour: duration(clock.hour) })}
+        {clock &&
+          says.clock({
+            hour: clock.hour % 1_000_000 === 0 ? wholeSeconds(clock.hour) : duration(clock.hour),
+          })}
       </p>
       <div className="decisions-ending">
         <p>{ending !== null && linkTerms(ending)}</p>
@@ -61,7 +64,9 @@ export function DecisionsPanel() {
             key={decision.id}
             says={says}
             decision={decision}
-            what={textOf(shell, `decision.${decision.id}`) ?? capital(actPhrase({ hand }, decision))}
+            what={
+              textOf(shell, `decision.${decision.id}`) ?? capital(actPhrase({ hand }, decision))
+            }
             seen={seen(decision)}
             onChange={(to) => tune([changeDecision(run, decision.id, to)])}
           />

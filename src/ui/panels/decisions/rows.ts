@@ -1,5 +1,7 @@
 import type { Rows } from '../record.ts';
 
 export const rows = {
-  decisions: { label: { en: { title: 'Decisions' }, 'hi-Latn': { title: 'Faisle' }, hi: { title: 'फ़ैसले' } } },
+  decisions: {
+    label: { en: { title: 'Decisions' }, 'hi-Latn': { title: 'Faisle' }, hi: { title: 'फ़ैसले' } },
+  },
 } satisfies Rows;

@@ -1,5 +1,11 @@
 import type { Rows } from '../record.ts';
 
 export const rows = {
-  grid: { label: { en: { title: 'Compare all' }, 'hi-Latn': { title: 'Sabki tulna' }, hi: { title: 'सबकी तुलना' } } },
+  grid: {
+    label: {
+      en: { title: 'Compare all' },
+      'hi-Latn': { title: 'Sabki tulna' },
+      hi: { title: 'सबकी तुलना' },
+    },
+  },
 } satisfies Rows;

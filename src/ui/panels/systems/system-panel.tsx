@@ -7,6 +7,7 @@ import { usePanelPart } from '../../base/late.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { useSystemText } from '../../base/system.ts';
 import { linkTerms } from '../../base/terms.tsx';
+import { rows as grid } from '../grid/rows.ts';
 import { enterRoom } from '../room/room.ts';
 import { show } from './show.ts';
 import { titleOf, useEnding } from './use-said.ts';
@@ -36,6 +37,11 @@ export function SystemPanel() {
         <button type="button" className="link" onClick={() => openPanel('systems')}>
           {says.all}
         </button>
+        {system?.record.grid && (
+          <button type="button" className="link" onClick={() => openPanel('grid')}>
+            {grid.grid.label[shell.language].title}
+          </button>
+        )}
         {!isRoom && (
           <button type="button" className="link" onClick={toRoom}>
             {words.doors.room}

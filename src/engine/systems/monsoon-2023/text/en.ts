@@ -2,6 +2,105 @@ export const text = {
   // Story: name, tries and endings.
   name: 'Monsoon in Mumbai',
   about: 'Two cables fail in Mumbai, and an operator changes the mode twice.',
+  summary:
+    'Rain cuts Andheri off, and its people are refused. You are on duty: do you change the mode? An assumed story, not a record of any outage. An hour of its clock is 10 s of the run.',
+  why: 'Orders start under CP, until somebody on duty sees the refusals.',
+  'try.night': 'The night as it went',
+  'try.night.see': 'One of Andheri’s two cables is already down.',
+  'try.hands-off': 'Take back 05:00: stay with CP',
+  'try.hands-off.see': 'The same rain, and nobody switches to AP.',
+  'try.stay': 'Take back 10:00: stay with AP',
+  'try.stay.see': 'The same rain, and nobody switches back.',
+  'try.forward': 'AP, with orders that only move forward',
+  'try.forward.see': 'A CRDT: of two states, the later one wins.',
+  'say.refused': '04:00. The second cable fails. Andheri has no majority, and refuses.',
+  'say.ap': '05:00. The operator switches to AP. Andheri answers again, and its orders diverge.',
+  'say.cp': '10:00. Back to CP. Andheri is still cut off, and refuses again.',
+  'say.still-ap': '10:00. It stays AP, and Andheri goes on accepting writes.',
+  'say.waiting': '05:00. Nobody switches. Andheri is refused, hour after hour.',
+  'say.overwritten': '11:30. A cable is repaired. Only one side’s version of each order survives.',
+  'say.caught-up': '11:30. A cable is repaired, and Andheri catches up.',
+  'say.forward': '04:00. Andheri is cut off and goes on answering, perhaps with a stale state.',
+  'say.merged': '11:30. A cable is repaired. Each order merges at its later state.',
+  'end.traded':
+    'These decisions gave Andheri {answers-gained|more answer|more answers} than CP throughout, and lost {orders-lost|acknowledged write|acknowledged writes}.',
+  'end.lost':
+    'These decisions gave Andheri no more answers, and lost {orders-lost|acknowledged write|acknowledged writes}.',
+  'end.diverged':
+    'No write is lost so far, but the checker has found {violations|violation|violations}.',
+  'end.gained':
+    'Andheri got {answers-gained|more answer|more answers} than under CP throughout, and no write is lost.',
+  'end.refused':
+    'Andheri was refused {andheri-unanswered|time|times}. No acknowledged write is lost.',
+  'end.calm': 'So far nobody in Andheri was refused, and no write is lost.',
+  'said.1': '“Switching to AP in an outage saves money.”',
+  'measured.1':
+    'That depends on the prices. At an assumed ₹20 a refusal and ₹300 a lost write: {cost}, against {cost-hands-off} under CP throughout.',
+  'said.2': '“Switch back to CP, and the data is right again.”',
+  'measured.2':
+    'The replicas converge, but what was overwritten stays lost. Lost writes: {orders-lost}.',
+  'said.3': '“A cut cable is an outage.”',
+  'measured.3':
+    'Not while there is a way round. Refused between the first cut and the second, after the first second: {unanswered-on-detour}.',
+  'by.rain': 'Rain',
+  'by.operator': 'Operator',
+  'by.crew': 'Repair crew',
+  'decision.first-cut': 'The Western line’s cable is cut',
+  'decision.second-cut': 'The Airoli cable is cut',
+  'decision.to-ap': 'Switch orders to AP',
+  'decision.to-ap.seen':
+    'The operator sees: in the last hour Andheri refused {refused-last-hour} of {requests-last-hour} requests.',
+  'decision.to-cp': 'Switch orders back to CP',
+  'decision.to-cp.seen':
+    'The operator sees: in the last hour Andheri refused {refused-last-hour} of {requests-last-hour} requests.',
+  'decision.first-repair': 'The Airoli cable works again',
+  'decision.second-repair': 'The Western line’s cable works again',
+
+  // Controls: choices, sliders, views and readings.
+  choices: 'What does the operator do?',
+  'choice.story': 'Switch',
+  'choice.story.gloss': 'AP till 10:00',
+  'choice.hands-off': 'Stay CP',
+  'choice.hands-off.gloss': 'never switch',
+  'choice.stay': 'Long AP',
+  'choice.stay.gloss': 'AP till 15:00',
+  'choice.forward': 'CRDT',
+  'choice.forward.gloss': 'always AP',
+  'view.orders.order-1': 'Orders',
+  'view.pay.wallet-andheri': 'Payments',
+  'view.pay.wallet-andheri.gloss': 'Payments stay under CP, whatever the operator decides.',
+  'reading.andheri-now': 'Andheri answered',
+  'reading.andheri-now.gloss':
+    'Availability of orders in Andheri in the last half hour of the story.',
+  'reading.andheri-unanswered': 'Refused',
+  'reading.andheri-unanswered.gloss':
+    'Requests about orders in Andheri that were refused or timed out.',
+  'reading.orders-lost': 'Lost writes',
+  'reading.orders-lost.gloss':
+    'A change to an order was confirmed, and then overwritten by one that did not know of it.',
+  'reading.cost': 'Cost',
+  'reading.cost.gloss':
+    'At an assumed ₹20 a refusal in Andheri and ₹300 a lost write. Try other prices under each of the two.',
+  'reading.cost-hands-off': 'Cost under CP throughout',
+  'reading.pay-unanswered': 'Refused in Andheri',
+  'reading.pay-violations': 'Violations',
+
+  // Map: places, people, services, stages and calls.
+  'service.orders': 'Orders',
+  'service.pay': 'Payments',
+  'noun.orders': 'update|updates',
+  'read.orders': 'Check order',
+  'write.orders': 'Set to #',
+  'person.nariman-point-#': 'Customer #, Nariman Point',
+  'person.payer-nariman-point': 'Payer, Nariman Point',
+  'person.worli-#': 'Customer #, Worli',
+  'person.payer-worli': 'Payer, Worli',
+  'person.bkc-#': 'Customer #, BKC',
+  'person.payer-bkc': 'Payer, BKC',
+  'person.andheri-#': 'Customer #, Andheri',
+  'person.payer-andheri': 'Payer, Andheri',
+  'person.vashi-#': 'Customer #, Vashi',
+  'person.payer-vashi': 'Payer, Vashi',
 
   // Claims.
   'claim.detour': 'One cable cut: requests refused or timed out after the first second',

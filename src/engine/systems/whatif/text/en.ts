@@ -2,6 +2,90 @@ export const text = {
   // Story: name, tries and endings.
   name: 'What if the network were faster?',
   about: '6G, satellites and no delay at all: what a faster network changes, and what not.',
+  summary:
+    'Sixty people share 30 wallets in three cities. Take the network’s delay down to nothing, in CP and in AP. At 10 s a storm cuts Delhi off. Speed lowers latency, and changes nothing about a partition.',
+  why: 'A wallet must not be spent twice, however fast the network is.',
+  'try.no-delay': 'CP: take the delay down to nothing',
+  'try.no-delay.see': 'With 4G a payment takes {payment-p50}.',
+  'try.no-delay.1': 'With 6G, {payment-p50}: the cities are as far apart as before.',
+  'try.no-delay.2': 'No delay at all: {payment-p50}. Consensus seems to be free.',
+  'try.no-delay.3': 'A storm cuts Delhi off. It has no majority, and refuses.',
+  'try.no-delay-ap': 'AP: no delay, the same storm',
+  'try.no-delay-ap.see': 'All three cities show one balance.',
+  'try.no-delay-ap.1': 'Delhi is cut off and goes on answering. Its balance drifts away.',
+  'try.satellites': 'Satellites stay up, then fail too',
+  'try.satellites.see': 'The storm will cut only the cables.',
+  'try.satellites.1': 'The cables are cut, but there is no partition: messages go by satellite.',
+  'try.satellites.2': 'Now the satellite links fail too, and Delhi refuses.',
+  'try.coin': 'Quantum: a shared coin toss',
+  'try.coin.see': 'Entanglement gives the cities the same toss, and no message.',
+  'try.coin.1': 'Heads: Delhi alone decides. Mumbai and Bengaluru are refused.',
+  'try.coin.2': 'Tails: Mumbai alone decides. Now Delhi is refused.',
+  'end.satellites':
+    'More links make a partition rarer, never impossible. Delhi was refused {delhi-unanswered|time|times}.',
+  'end.coin':
+    'A toss only chooses which side is unavailable. With tails, Delhi was refused {delhi-unanswered|time|times}.',
+  'end.violations':
+    'A payment takes {payment-p50}, and the checker found {violations|violation|violations}. Speed does not make AP consistent.',
+  'end.south':
+    'Mumbai and Bengaluru were refused {south-unanswered|time|times}, and Delhi {delhi-unanswered|time|times}.',
+  'end.refused':
+    'A payment takes {payment-p50}; with 4G, {today-p50}. Delhi was refused {delhi-unanswered|time|times}; with 4G, {today-delhi-unanswered}.',
+  'end.answered':
+    'A payment takes {payment-p50}; with 4G and CP, {today-p50}. So far Delhi was always answered.',
+  'said.1': '“6G, below 1 ms, brings strong consistency to the whole world.”',
+  'measured.1':
+    'In 1 ms light goes 150 km and back. A payment here takes {payment-p50}; with 4G and CP, {today-p50}.',
+  'said.2': '“With satellites there are no partitions.”',
+  'measured.2':
+    'Only if they do not fail in the same storm. Availability in Delhi: {delhi-availability}.',
+  'said.3': '“Entangled machines agree at once, and so escape CAP.”',
+  'measured.3':
+    'Entanglement carries no message. Refused in Delhi: {delhi-unanswered}; in Mumbai and Bengaluru: {south-unanswered}.',
+  'by.storm': 'Storm',
+  'by.crew': 'Repair crew',
+  'decision.cables-cut': 'Delhi’s cables are cut',
+  'decision.satellites-down': 'Delhi’s satellite links fail',
+  'decision.cables-repaired': 'The cables work again',
+  'decision.satellites-up': 'The satellite links work again',
+
+  // Controls: choices, sliders, views and readings.
+  'slider.network': 'Network',
+  'slider.network.today': '4G',
+  'slider.network.today.gloss': '20 ms to the phone, 20 to 25 ms between cities',
+  'slider.network.radio': '6G',
+  'slider.network.radio.gloss': 'At most 1 ms to the phone; the same cables',
+  'slider.network.straight': '6G, straight fibre',
+  'slider.network.straight.gloss': 'No detours: 4 to 9 ms between cities',
+  'slider.network.nothing': 'No delay',
+  'slider.network.nothing.gloss': 'Faster than light, which no physics allows',
+  'slider.network.low-satellites': 'Low satellites',
+  'slider.network.low-satellites.gloss': '4G, and links of 30 ms that outlast the storm',
+  'slider.network.high-satellite': 'High satellite',
+  'slider.network.high-satellite.gloss': 'The same with 245 ms; phones wait only 250 ms',
+  'slider.network.heads': 'Quantum: heads',
+  'slider.network.heads.gloss': 'Under CP, one replica in Delhi is the only voter',
+  'slider.network.tails': 'Quantum: tails',
+  'slider.network.tails.gloss': 'Under CP, one replica in Mumbai is the only voter',
+  'variant.whole-mumbai': 'CP, no partition',
+  'variant.whole-ap': 'AP, no partition',
+  'variant.cp': 'CP, storm',
+  'variant.ap': 'AP, storm',
+  'reading.payment-p50': 'Payment p50',
+  'reading.payment-p50.gloss': 'Half of the payments that succeeded took at most this long.',
+  'reading.delhi-now': 'Delhi answered',
+  'reading.delhi-now.gloss': 'Availability in Delhi in the last 2 s.',
+  'reading.south-now': 'Others answered',
+  'reading.south-now.gloss': 'Availability in Mumbai and Bengaluru in the last 2 s.',
+  'reading.delhi-unanswered': 'Refused in Delhi',
+  'reading.violations': 'Violations',
+  'reading.violations.gloss': 'Answers that no single order explains.',
+
+  // Map: places, people, services, stages and calls.
+  'cable.mumbai-delhi-satellite': 'Mumbai-Delhi satellite link',
+  'cable.mumbai-bengaluru-satellite': 'Mumbai-Bengaluru satellite link',
+  'cable.delhi-bengaluru-satellite': 'Delhi-Bengaluru satellite link',
+  'cut.cables-only': 'Delhi’s cables',
 
   // Claims.
   'claim.today-cp-p50': '4G, CP, no partition: p50 latency of payments',

@@ -1,0 +1,47 @@
+import type { Measurement, Reading, Readings } from '../../reading/types.ts';
+import { mustBeZero } from '../controls.ts';
+import type { Controls } from '../controls.ts';
+import { hour } from './scenario.ts';
+
+/** In rupees, both assumed. */
+const PRICES = { refusal: 20, lostWrite: 300 };
+
+const andheri = { service: 'orders', site: 'andheri' } as const;
+export const REFUSED = { measure: 'unanswered', ...andheri } as const;
+const LOST = { measure: 'lostWrites', service: 'orders' } as const;
+
+const cost = (run: Pick<Measurement, 'strategy'>): Reading => ({
+  op: 'plus',
+  of: [
+    { op: 'times', of: [{ ...REFUSED, ...run }, PRICES.refusal] },
+    { op: 'times', of: [{ ...LOST, ...run }, PRICES.lostWrite] },
+  ],
+});
+
+export const SCOREBOARD_READINGS: Readings = {
+  'andheri-now': { measure: 'availability', ...andheri, last: hour(0.5), unit: 'share' },
+  'andheri-unanswered': { ...REFUSED, unit: 'count', price: PRICES.refusal },
+  'orders-lost': { ...LOST, unit: 'count', price: PRICES.lostWrite },
+  cost: { ...cost({}), unit: 'rupees' },
+  'cost-hands-off': { ...cost({ strategy: 'hands-off' }), unit: 'rupees' },
+  'pay-unanswered': { ...REFUSED, service: 'pay', unit: 'count' },
+};
+
+export const CONTROLS: Controls = {
+  choices: ['story', 'hands-off', 'stay', 'forward'],
+  views: [
+    { service: 'orders', key: 'order-1' },
+    {
+      service: 'pay',
+      key: 'wallet-andheri',
+      choices: [],
+      scoreboard: [{ reading: 'pay-unanswered' }, mustBeZero('pay-violations')],
+    },
+  ],
+  scoreboard: [
+    { reading: 'andheri-now', must: ['andheri-now', '>=', 0.9] },
+    { reading: 'andheri-unanswered' },
+    mustBeZero('orders-lost'),
+    { reading: 'cost', related: ['cost-hands-off'] },
+  ],
+};

@@ -1,0 +1,39 @@
+import type { Readings } from '../../reading/types.ts';
+import { ms } from '../../scenario/common.ts';
+import { STRATEGY } from '../../scenario/strategies.ts';
+import { mustBeZero } from '../controls.ts';
+import type { Controls } from '../controls.ts';
+
+const lately = { measure: 'availability', last: ms(2000), unit: 'share' } as const;
+
+export const SCOREBOARD_READINGS: Readings = {
+  'delhi-now': { ...lately, site: 'delhi' },
+  'south-now': { ...lately, site: ['mumbai', 'bengaluru'] },
+};
+
+const NETWORKS = ['today', 'radio', 'straight', 'nothing', 'low-satellites', 'high-satellite'];
+
+export const CONTROLS: Controls = {
+  choices: ['cp', 'ap'],
+  sliders: [
+    {
+      id: 'network',
+      steps: [...NETWORKS, 'heads', 'tails'].map((id) => ({
+        id,
+        settings: id === 'today' ? [] : [{ path: STRATEGY, value: id }],
+      })),
+    },
+  ],
+  scoreboard: [
+    { reading: 'payment-p50' },
+    { reading: 'delhi-now', must: ['delhi-now', '>=', 0.95], related: ['delhi-unanswered'] },
+    { reading: 'south-now', must: ['south-now', '>=', 0.95] },
+    mustBeZero('violations'),
+  ],
+  grid: {
+    rows: NETWORKS,
+    columns: ['whole-mumbai', 'whole-ap', 'cp', 'ap'],
+    cell: ['payment-p50', 'delhi-now', 'violations'],
+    at: ms(15_000),
+  },
+};

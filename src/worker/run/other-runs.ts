@@ -1,0 +1,50 @@
+/** The runs under other strategies or modes that readings refer to. They follow the playhead, and start again if it goes back. */
+import type { Simulation } from '../../engine/index.ts';
+import {
+  isObserved,
+  isOfOtherRun,
+  measurementsIn,
+  otherRun,
+  simulationFor,
+} from '../../engine/internal.ts';
+import type { OtherRuns, Reading } from '../../engine/internal.ts';
+import { STRIDE } from './run-host.ts';
+
+type Measurement = Parameters<OtherRuns>[0];
+
+export class OtherRunCache {
+  private runs = new Map<string, Simulation>();
+
+  /** Simulates what these readings need, a stride at a time. Runs that they do not need are dropped. */
+  *catchUp(readings: readonly Reading[], simulation: Simulation): Generator<undefined, OtherRuns> {
+    const wanted = new Map<string, Measurement[]>();
+    const keyOf = (one: Measurement): string => JSON.stringify(otherRun(one, simulation));
+    for (const one of readings.flatMap(measurementsIn).filter(isOfOtherRun))
+      wanted.set(keyOf(one), [...(wanted.get(keyOf(one)) ?? []), one]);
+    const { now } = simulation;
+    const runs = new Map<string, Simulation>();
+    const simulations = new Map<Measurement, Simulation>();
+    for (const [run, measurements] of wanted) {
+      const own = measurements.map(({ strategy: _, mode: __, ...rest }) => rest);
+      const key = `${isObserved(own)} ${run}`;
+      const known = this.runs.get(key);
+      const other =
+        known && known.now <= now
+          ? known
+          : simulationFor(otherRun(measurements[0]!, simulation), own);
+      runs.set(key, other);
+      for (const one of measurements) simulations.set(one, other);
+    }
+    this.runs = runs;
+    for (const other of runs.values()) {
+      while (other.now < now) {
+        const before = other.now;
+        other.runUntil(Math.min(now, before + STRIDE));
+        // It has reached a limit of the engine.
+        if (other.now === before) break;
+        if (other.now < now) yield;
+      }
+    }
+    return (measurement) => simulations.get(measurement)!;
+  }
+}
