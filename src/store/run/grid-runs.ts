@@ -18,8 +18,8 @@ export function gridRun(
   const whole = runOf(record, { strategy, variant }, base.seed);
   const { settings = [], only, timeline } = record.variants[variant]!;
   if (only || timeline || record.freePlay) {
-    // A system from a file travels with its scenario.
-    const { system } = typeof base.scenario === 'string' ? {} : base.scenario;
+    // A scenario of its own has to say which system it belongs to.
+    const system = typeof base.scenario === 'string' ? base.scenario : base.scenario.system;
     return system && typeof whole.scenario !== 'string'
       ? { ...whole, scenario: { ...whole.scenario, system } }
       : whole;
