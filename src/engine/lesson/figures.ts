@@ -3,9 +3,9 @@ import type { OperationRecord } from '../history/history.ts';
 import type { Content, Micros, Outcome } from '../model.ts';
 import { createSimulation } from '../scenario/create.ts';
 import type { Simulation } from '../scenario/simulation.ts';
-import { paidBy } from './books.ts';
-import { copiesOf, onSign, sidesNow } from './readings.ts';
-import type { Observed } from './readings.ts';
+import { paidBy } from '../reading/debits.ts';
+import { displayedAt, runningReplicas, sidesNow } from '../reading/replica-view.ts';
+import type { Observed } from './short-forms.ts';
 import type { FigureKind } from './types.ts';
 
 /** One fact in a row of boxes. */
@@ -55,7 +55,7 @@ const requestsIn = ({ history, key }: Observed) => history.filter(({ op }) => op
 const paymentsIn = (seen: Observed) => requestsIn(seen).filter((one) => one.byHand && paidBy(one));
 const sideOf = (seen: Observed, host: string): readonly string[] =>
   hostsOf(seen).filter((other) =>
-    sidesNow(seen).some(({ hosts }) => hosts.includes(host) && hosts.includes(other)),
+    sidesNow(seen.simulation).some(({ hosts }) => hosts.includes(host) && hosts.includes(other)),
   );
 
 function valueOf({ simulation, service, key }: Observed, content?: Content | null) {
@@ -74,7 +74,7 @@ function linkOf(seen: Observed, from: string, to: string): 'whole' | 'cut' | 'ou
 const replicaBox = (seen: Observed, host: string): FigureBox => ({
   is: 'replica',
   of: host,
-  value: valueOf(seen, onSign(seen, host)),
+  value: valueOf(seen, displayedAt(seen.simulation, seen, host)),
 });
 
 /** Of the last few payments: what each one's replica could reach, and what the mode needs. */
@@ -85,7 +85,7 @@ function reach(seen: Observed): Drawing {
   const mode = seen.simulation.mode(seen.service);
   const levels = [read, write].map((level) => (typeof level === 'number' ? level : majority));
   const needed = { ap: 1, cp: majority, tunable: Math.max(...levels) }[mode];
-  const running = copiesOf(seen).map(({ host }) => host);
+  const running = runningReplicas(seen.simulation, seen.service).map(({ host }) => host);
   const latest = new Map(paymentsIn(seen).map((one) => [one.client, one]));
   const rows = [...latest.values()].map((one) => ({
     client: clientOf(seen, one),
@@ -101,7 +101,12 @@ function reach(seen: Observed): Drawing {
 /** The read and write quorums of confirmed requests, in the order in which they were complete. */
 function quorums(seen: Observed): Drawing {
   // A log has no read and write quorums to draw, only its majority.
-  if (copiesOf(seen).some(({ replica }) => replica.protocol.agreesBy === 'log')) return reach(seen);
+  if (
+    runningReplicas(seen.simulation, seen.service).some(
+      ({ replica }) => replica.protocol.agreesBy === 'log',
+    )
+  )
+    return reach(seen);
   const hosts = hostsOf(seen);
   // Only the replicas' notes say who acknowledged a write, and a lesson's run keeps none.
   const noted = createSimulation(
@@ -181,7 +186,7 @@ function newest(seen: Observed): Drawing {
   const beyond = hostsOf(seen).filter((host) => !sideOf(seen, from).includes(host));
   const refused = last.outcome === 'failed' && { note: 'refused' as const };
   const boxes = beyond.slice(0, 3).map((host, index): FigureBox => {
-    const held = onSign(seen, host);
+    const held = displayedAt(seen.simulation, seen, host);
     const isStale = last.outcome === 'ok' && held !== null && held.id !== last.id;
     const link = linkOf(seen, beyond[index - 1] ?? from, host);
     return { ...replicaBox(seen, host), link, ...(isStale && { note: 'stale' }) };
@@ -198,7 +203,7 @@ function paths(runs: readonly Observed[]): Drawing {
     const { simulation, measures } = seen;
     const reads = requestsIn(seen).filter(({ op }) => op.f === 'read');
     const read = reads.findLast(({ byHand }) => byHand);
-    const leader = copiesOf(seen).find(
+    const leader = runningReplicas(seen.simulation, seen.service).find(
       ({ replica }) => simulation.facts(replica.slot)?.role === 'leader',
     );
     const near = hostOf(seen, payer);

@@ -13,7 +13,9 @@ import { invariantsOf } from '../scenario/invariants-of.ts';
 import { kindsAmong } from '../scenario/kinds.ts';
 import { moneyIn, openIn } from '../scenario/money.ts';
 import type { Simulation } from '../scenario/simulation.ts';
+import { debited } from './debits.ts';
 import { partitionTime } from './minority.ts';
+import { displayedAt, runningReplicas, sidesNow } from './replica-view.ts';
 import { keysOf, latencyOf, matches, operationsOf, timeOf } from './select.ts';
 import type { DiscrepancyFilter, Filter, KeyFilter, Measure, Moment } from './types.ts';
 import type { Parameters, ReplicaFilter, Result } from './types.ts';
@@ -110,6 +112,11 @@ export function discrepancies(
 export const OBSERVED: readonly Measure[] = [
   'violations',
   'lostWrites',
+  'violatingAnswers',
+  'lostMerges',
+  'readable',
+  'displayed',
+  'missedWrites',
   'breaches',
   'convergenceTime',
 ];
@@ -174,8 +181,53 @@ export const MEASURES: {
     return counted(lower);
   },
   lostWrites(run, filter) {
-    const versions = run.measures().lostWrites.map(({ version }) => version);
-    return counted(among(run, filter, versions));
+    const lost = run.measures().lostWrites.filter(({ cause }) => matches(filter.cause, cause));
+    return counted(
+      among(
+        run,
+        filter,
+        lost.map(({ version }) => version),
+      ),
+    );
+  },
+  violatingAnswers(run, filter) {
+    const { violations } = run.measures();
+    const ids = violations.flatMap((one) => (one.kind === 'fork' ? one.versions : [one.blame]));
+    return counted(among(run, filter, ids));
+  },
+  lostMerges: (run, { service }) => result(run.measures({ service, has: () => true }).lost ?? 0),
+
+  open: (run, filter) => counted(operationsOf(run, filter).filter(({ outcome }) => !outcome)),
+  sites(run, filter) {
+    const all = operationsOf(run, filter);
+    return result(new Set(all.map(({ place }) => place)).size, all);
+  },
+  lastRead(run, filter) {
+    const last = operationsOf(run, { ...filter, operation: 'read' }).slice(-1);
+    return result(last[0]?.seen?.data ?? null, last);
+  },
+  lastLatency(run, filter) {
+    const last = operationsOf(run, filter).at(-1);
+    return longest(last?.outcome ? [last] : [], latencyOf);
+  },
+
+  displayed: (run, at) => result(displayedAt(run, at, at.host)?.data ?? null),
+  missedWrites(run, { service, key, host }) {
+    const shown = displayedAt(run, { service, key }, host);
+    const writes = operationsOf(run, { service, key, operation: 'write' });
+    if (!shown) return result(null);
+    return counted(writes.slice(writes.findIndex(({ id }) => id === shown.id) + 1));
+  },
+  debited: (run, account) => result(debited(run, account)),
+  readable(run, { service, key }) {
+    const running = runningReplicas(run, service);
+    const looks = running.length > 0 ? run.looks(service, key) : [];
+    return result(running.filter(({ replica }) => looks[replica.slot]).length);
+  },
+  largestSide(run, { service }) {
+    const running = runningReplicas(run, service).map(({ host }) => host);
+    const sides = sidesNow(run).map(({ hosts }) => hosts.filter((id) => running.includes(id)));
+    return result(Math.max(...sides.map(({ length }) => length)));
   },
 
   inProgress(run, filter) {

@@ -2,7 +2,8 @@
 import * as v from 'valibot';
 import { unknown } from '../format/checks.ts';
 import type { Refused } from '../format/checks.ts';
-import { integer, list, micros, number, text, word } from '../format/fields.ts';
+import { id, integer, key, list, micros, number, text, word } from '../format/fields.ts';
+import type { Entries } from '../format/fields.ts';
 import { LIMITS } from '../format/limits.ts';
 import { isFields } from '../format/spelling.ts';
 import type { Why } from '../model.ts';
@@ -10,7 +11,7 @@ import { mode } from '../scenario/schema.ts';
 import type { Scenario } from '../scenario/types.ts';
 import { matches } from './select.ts';
 import { UNITS, COUNTED_INVARIANTS, OPERATION_MEASURES } from './types.ts';
-import type { Measure, Reading, Readings } from './types.ts';
+import type { Measure, OtherRun, Parameters, Reading, Readings } from './types.ts';
 
 /** Measures in one reading. */
 export const MEASURES_MAX = 32;
@@ -50,6 +51,8 @@ const filter = {
   client: names,
   payee: names,
   operation: optional(v.picklist(['read', 'write'])),
+  change: optional(v.picklist(['pay', 'add', 'act'])),
+  manual: optional(v.boolean()),
   outcome: optional(v.picklist(['ok', 'declined', 'failed', 'unknown'])),
   reason: optional(v.picklist(REASONS)),
   from: optional(moment),
@@ -66,35 +69,55 @@ const kind = optional(
   v.picklist(['overdraft', 'lost', 'declined', 'unposted', 'unacknowledged', 'late']),
 );
 
+const oneKey = { service: word, key };
+const discrepancy = { ...keys, kind, above: optional(amount) };
+const CAUSES = ['cut', 'lag', 'skew', 'loss', 'crash', 'overload', 'lost-hint', 'bug'] as const;
+
+/** What each measure takes. A measure or a field that only the type has does not compile. */
+const TAKES: { readonly [M in Measure]: Entries<Parameters[M]> } = {
+  ...(Object.fromEntries(OPERATION_MEASURES.map((measure) => [measure, filter])) as Record<
+    (typeof OPERATION_MEASURES)[number],
+    typeof filter
+  >),
+  latency: { ...filter, percentile: number(0, 100) },
+  lostWrites: { ...filter, cause: optional(v.picklist(CAUSES)) },
+  prepared: { ...filter, participant: names },
+  completionTime: { ...filter, since: moment },
+  stored: replicas,
+  siblings: replicas,
+  replicas: {
+    ...replicas,
+    holding: optional(v.union([amount, list(text, LIMITS.keys)])),
+    containing: optional(list(text, LIMITS.keys, 1)),
+  },
+  lostMerges: { service: word },
+  largestSide: { service: word },
+  readable: oneKey,
+  displayed: { ...oneKey, host: id },
+  missedWrites: { ...oneKey, host: id },
+  debited: { ...oneKey, client: id },
+  discrepancies: discrepancy,
+  discrepancyAmount: discrepancy,
+  covered: keys,
+  postingDelay: keys,
+  moneyCreated: {},
+  moneyInTransit: {},
+  cancelledCreditSpent: {},
+  partitionTime: {},
+  breaches: { invariant: v.picklist(COUNTED_INVARIANTS) },
+  convergenceTime: { since: moment },
+  elapsed: { since: moment },
+};
+
 /** A reading with these further fields. */
 function readingWith(more: v.ObjectEntries) {
-  const taking = (measures: readonly Measure[], entries: v.ObjectEntries) =>
-    measures.map((measure) =>
-      v.strictObject({
-        measure: v.literal(measure),
-        strategy: optional(word),
-        mode: optional(mode),
-        ...entries,
-        ...more,
-      }),
-    );
-  const measurement = v.variant('measure', [
-    ...taking(OPERATION_MEASURES, filter),
-    ...taking(['latency'], { ...filter, percentile: number(0, 100) }),
-    ...taking(['prepared'], { ...filter, participant: names }),
-    ...taking(['completionTime'], { ...filter, since: moment }),
-    ...taking(['stored', 'siblings'], replicas),
-    ...taking(['replicas'], {
-      ...replicas,
-      holding: optional(v.union([amount, list(text, LIMITS.keys)])),
-      containing: optional(list(text, LIMITS.keys, 1)),
-    }),
-    ...taking(['discrepancies', 'discrepancyAmount'], { ...keys, kind, above: optional(amount) }),
-    ...taking(['covered', 'postingDelay'], keys),
-    ...taking(['moneyCreated', 'moneyInTransit', 'cancelledCreditSpent', 'partitionTime'], {}),
-    ...taking(['breaches'], { invariant: v.picklist(COUNTED_INVARIANTS) }),
-    ...taking(['convergenceTime', 'elapsed'], { since: moment }),
-  ] as v.VariantOptions<'measure'>);
+  const otherRun: Entries<OtherRun> = { strategy: optional(word), mode: optional(mode) };
+  const measurement = v.variant(
+    'measure',
+    Object.entries(TAKES).map(([measure, entries]) =>
+      v.strictObject({ measure: v.literal(measure), ...otherRun, ...entries, ...more }),
+    ) as v.VariantOptions<'measure'>,
+  );
   const parts = (most: number) =>
     v.pipe(
       v.array(v.lazy((data) => (typeof data === 'number' ? amount : part))),
@@ -120,13 +143,15 @@ export const namedReading = readingWith({
 export function idsIn(scenarios: readonly Scenario[]): ReadonlyMap<string, readonly string[]> {
   const all = (of: (scenario: Scenario) => string[]) => [...new Set(scenarios.flatMap(of))];
   const service = all(({ services }) => Object.keys(services));
-  const key = all(({ services }) => Object.values(services).flatMap((s) => Object.keys(s.initial)));
+  const ofKeys = all(({ services }) =>
+    Object.values(services).flatMap((s) => Object.keys(s.initial)),
+  );
   return new Map(
     Object.entries({
       service,
       participant: service,
-      key,
-      payee: key,
+      key: ofKeys,
+      payee: ofKeys,
       site: all(({ sites }) => sites.map(({ id }) => id)),
       host: all(({ hosts }) => hosts.map(({ id }) => id)),
       client: all(({ clients }) => clients.map(({ id }) => id)),

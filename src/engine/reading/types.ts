@@ -1,6 +1,7 @@
 /** A reading names a number of a run, as plain JSON. README.md defines each measure and filter. */
+import type { CauseKind } from '../measure/measures.ts';
 import type { Micros, OperationId, Outcome, Why } from '../model.ts';
-import type { Mode } from '../scenario/types.ts';
+import type { Looked, Mode } from '../scenario/types.ts';
 
 /** An id, or any of several. One that ends in `*` stands for all ids that begin so. */
 export type Names = string | readonly string[];
@@ -23,6 +24,10 @@ export interface Filter extends ReplicaFilter {
   readonly client?: Names;
   readonly payee?: Names;
   readonly operation?: 'read' | 'write';
+  /** An update with a change of this kind. */
+  readonly change?: 'pay' | 'add' | 'act';
+  /** Invoked by an intervention, not by a workload. */
+  readonly manual?: boolean;
   readonly outcome?: Outcome;
   readonly reason?: Why;
   /** Invoked at `from` or later, and before `to`. */
@@ -58,7 +63,11 @@ export const OPERATION_MEASURES = [
   'ageViolations',
   'violations',
   'regressions',
-  'lostWrites',
+  'violatingAnswers',
+  'open',
+  'sites',
+  'lastRead',
+  'lastLatency',
   'inProgress',
   'pending',
   'posted',
@@ -76,6 +85,13 @@ export interface DiscrepancyFilter extends KeyFilter {
 /** What each measure takes. */
 export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], Filter> {
   latency: Filter & { readonly percentile: number };
+  lostWrites: Filter & { readonly cause?: CauseKind };
+  lostMerges: { readonly service: string };
+  largestSide: { readonly service: string };
+  readable: Looked;
+  displayed: Looked & { readonly host: string };
+  missedWrites: Looked & { readonly host: string };
+  debited: Looked & { readonly client: string };
   prepared: Filter & { readonly participant?: Names };
   completionTime: Filter & { readonly since: Moment };
   stored: ReplicaFilter;

@@ -2,6 +2,10 @@
 import type { OperationRecord } from '../history/history.ts';
 import { INITIAL, amountOf } from '../model.ts';
 import type { Value } from '../model.ts';
+import type { Simulation } from '../scenario/simulation.ts';
+import type { Looked } from '../scenario/types.ts';
+import { runningReplicas } from './replica-view.ts';
+import { operationsOf } from './select.ts';
 
 /** Steps of the search; each payment whose outcome is unknown is a fork in it. */
 const MOST_STEPS = 20_000;
@@ -16,7 +20,7 @@ const changeBy = (one: OperationRecord): number =>
  * Rupees of `client` that were taken on the way from `first` to `newest`. A confirmed payment says which
  * version it saw. An unconfirmed one does not, and is placed by its amount. Null: that leaves it open.
  */
-export function takenFrom(
+function takenFrom(
   client: number,
   updates: readonly OperationRecord[],
   first: number,
@@ -45,4 +49,20 @@ export function takenFrom(
     }
   }
   return found.size === 1 ? [...found][0]! : null;
+}
+
+/** What the newest balance that a running replica holds has lost to the payments of a client. */
+export function debited(run: Simulation, { service, key, client }: Looked & { client: string }) {
+  if (!Object.hasOwn(run.scenario.services, service)) return null;
+  const first = run.begins(service, key);
+  const newest = runningReplicas(run, service)
+    .flatMap(({ replica: { protocol, state } }) => protocol.versions(state!))
+    .filter((version) => version.key === key)
+    .toSorted((a, b) => b.stamp[0] - a.stamp[0] || b.stamp[1] - a.stamp[1])[0];
+  return takenFrom(
+    run.scenario.clients.findIndex(({ id }) => id === client),
+    operationsOf(run, { service, key }).filter(({ op }) => op.f === 'update'),
+    first.data ?? 0,
+    newest?.value ?? { ...first, id: INITIAL },
+  );
 }

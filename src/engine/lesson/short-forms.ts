@@ -1,0 +1,147 @@
+/** The readings that a lesson's names, such as `delhi.answered`, stand for. README.md lists them. */
+import type { OperationRecord } from '../history/history.ts';
+import { breaches } from '../measure/invariants.ts';
+import type { InvariantName } from '../measure/invariants.ts';
+import type { Measures } from '../measure/measures.ts';
+import { olderThanTold } from '../measure/read-back.ts';
+import { evaluate } from '../reading/evaluate.ts';
+import { sidesNow } from '../reading/replica-view.ts';
+import { operationsOf } from '../reading/select.ts';
+import type { Reading } from '../reading/types.ts';
+import { missingIn } from '../scenario/missing.ts';
+import { moneyIn } from '../scenario/money.ts';
+import type { Simulation } from '../scenario/simulation.ts';
+import type { Intervention, Looked, Scenario } from '../scenario/types.ts';
+import { READINGS, readingOf } from './names.ts';
+import type { ReadingKind } from './names.ts';
+import type { Sitting } from './scenes.ts';
+import type { ReadingValue, Readings } from './types.ts';
+import { faultless, stakesIn } from './worlds.ts';
+import type { Stakes } from './worlds.ts';
+
+/** A run where it stands, and the service that is read. */
+export interface Observed extends Looked {
+  readonly simulation: Simulation;
+  readonly acts: readonly Intervention[];
+  readonly history: readonly OperationRecord[];
+  readonly measures: Measures;
+}
+
+function lookedIn({ shown, services, clients }: Scenario): Looked {
+  const service = Object.keys(services)[0]!;
+  const owner = clients.find((one) => one.service === service && one.key !== undefined);
+  return shown ?? { service, key: owner?.key ?? Object.keys(services[service]!.initial)[0] ?? '' };
+}
+
+/** Valid until the simulation goes on. */
+export function observe(simulation: Simulation, { run, shown }: Sitting): Observed {
+  const { service, key } = shown ?? lookedIn(simulation.scenario);
+  const history = simulation.history.filter((one) => one.service === service);
+  const measures = simulation.measures({ service, has: () => true });
+  return { simulation, service, key, acts: run.interventions, history, measures };
+}
+
+/** Of this run, or else of the one that was left. */
+export const stakesOf = (seen: Observed, left: Observed | null): Stakes | null =>
+  stakesIn(seen.simulation) ?? (left && stakesIn(left.simulation));
+
+function lastCut({ simulation: { scenario, now }, acts }: Observed): number {
+  const cuts = [...scenario.timeline, ...acts].filter(
+    ({ kind, at }) => kind === 'cut' && at <= now,
+  );
+  return Math.max(0, ...cuts.map(({ at }) => at));
+}
+
+const PAID = { change: 'pay', outcome: 'ok', above: 0 } as const;
+const MEDIAN = { measure: 'latency', percentile: 50 } as const;
+
+/** `id` is the client, host or site that the name begins with. */
+const SHORT_FORMS = {
+  sees: (_, client) => ({ measure: 'lastRead', client }),
+  told: (_, client) => ({ measure: 'amount', client, ...PAID }),
+  taken: ({ service, key }, client) => ({ measure: 'debited', service, key, client }),
+  waitedMs: (_, client) => ({ measure: 'lastLatency', client, operation: 'write' }),
+  shows: ({ service, key }, host) => ({ measure: 'displayed', service, key, host }),
+  missed: ({ service, key }, host) => ({ measure: 'missedWrites', service, key, host }),
+  answered: (seen, site) => ({
+    measure: 'availability',
+    service: seen.service,
+    site,
+    from: lastCut(seen),
+  }),
+  sold: ({ service }, site) => ({ measure: 'amount', service, site, ...PAID }),
+  largestSide: ({ service }) => ({ measure: 'largestSide', service }),
+  deciding: ({ service, key }) => ({ measure: 'readable', service, key }),
+  contradictions: ({ service }) => ({ measure: 'violatingAnswers', service }),
+  stale: ({ service }) => ({ measure: 'staleReads', service }),
+  oldestMs: ({ service }) => ({ measure: 'staleness', service }),
+  lost: ({ service }) => ({
+    op: 'plus',
+    of: [
+      { measure: 'lostWrites', service },
+      { measure: 'lostMerges', service },
+    ],
+  }),
+  lostToClock: ({ service }) => ({ measure: 'lostWrites', service, cause: 'skew' }),
+  paid: ({ service }) => ({ measure: 'ok', service, ...PAID }),
+  waiting: ({ service }) => ({ measure: 'open', service, manual: true }),
+  placesSelling: ({ service }) => ({ measure: 'sites', service, ...PAID }),
+  oversold: ({ simulation, service, key }) => {
+    const stock = simulation.begins(service, key).data ?? 0;
+    const sold = { measure: 'amount', service, key, ...PAID } as const;
+    return { op: 'max', of: [0, { op: 'minus', of: [sold, stock] }] };
+  },
+  'write.p50Ms': ({ service }) => ({ ...MEDIAN, service, operation: 'write' }),
+  'read.p50Ms': ({ service }) => ({ ...MEDIAN, service, operation: 'read' }),
+} satisfies { [Kind in ReadingKind]?: (seen: Observed, id: string) => Reading };
+
+/** Lessons count in whole milliseconds, and in whole percent rounded down. */
+function valueOf(kind: keyof typeof SHORT_FORMS, seen: Observed, id = ''): number | null {
+  const { value } = evaluate(SHORT_FORMS[kind](seen, id), seen.simulation);
+  const { unit } = READINGS[kind];
+  if (value === null) return null;
+  if (unit === 'percent') return Math.floor(100 * value + 1e-9);
+  return unit === 'ms' ? Math.round(value) : value;
+}
+
+function read(kind: ReadingKind, seen: Observed, id: string, left: Observed | null): ReadingValue {
+  const { simulation, measures, history } = seen;
+  const isWhole = (): boolean => sidesNow(simulation).length === 1;
+  switch (kind) {
+    case 'says':
+      return operationsOf(simulation, { client: id, operation: 'write' }).at(-1)?.outcome ?? null;
+    case 'agree':
+      return measures.agree;
+    case 'dearerMs': {
+      const [now, then] = [valueOf('write.p50Ms', seen), left && valueOf('write.p50Ms', left)];
+      return now === null || then === null ? null : now - then;
+    }
+    case 'faultless': {
+      const stakes = stakesOf(seen, left);
+      return stakes && faultless(stakes, isWhole());
+    }
+    // Unlike the measure `breaches`: of any invariant, for one service, and with no time to converge.
+    case 'broken':
+      return breaches(
+        id as InvariantName,
+        measures,
+        isWhole(),
+        () => missingIn(simulation),
+        () => olderThanTold(history),
+        () => moneyIn(simulation)?.made ?? 0,
+      );
+    default:
+      return valueOf(kind, seen, id);
+  }
+}
+
+/** `left`: the run that `before.` is about. A name that is no reading reads as null. */
+export function readAll(names: readonly string[], seen: Observed, left: Observed | null): Readings {
+  const readOne = (name: string): ReadingValue => {
+    const reading = readingOf(name);
+    const from = reading?.before ? left : seen;
+    if (!reading || !from) return null;
+    return read(reading.kind, from, reading.subject, reading.before ? null : left);
+  };
+  return Object.fromEntries(names.map((name) => [name, readOne(name)]));
+}

@@ -1,0 +1,27 @@
+/** A service's running replicas as the map shows them. */
+import type { Value } from '../model.ts';
+import { sidesOf } from '../scenario/sides.ts';
+import type { Simulation } from '../scenario/simulation.ts';
+import type { Looked } from '../scenario/types.ts';
+
+/** Each with the id of its host. */
+export function runningReplicas({ scenario: { services }, replicas }: Simulation, service: string) {
+  const index = Object.keys(services).indexOf(service);
+  return replicas
+    .filter((replica) => replica.service === index && replica.up)
+    .map((replica) => ({ replica, host: services[service]!.hosts[replica.id]! }));
+}
+
+/** What the sign of a host shows. A board that would not answer shows nothing. */
+export function displayedAt(run: Simulation, { service, key }: Looked, host: string): Value | null {
+  const slot = runningReplicas(run, service).find((one) => one.host === host)?.replica.slot;
+  if (slot === undefined) return null;
+  const isBoard = run.scenario.services[service]!.keys?.[key]?.kind === 'board';
+  const isDark = isBoard && !run.looks(service, key)[slot];
+  return isDark ? null : (run.held(slot, key) ?? null);
+}
+
+export function sidesNow({ scenario, cuts }: Simulation) {
+  const cut = scenario.fibres.filter((_, index) => cuts[index]! >= 0).map(({ id }) => id);
+  return sidesOf(scenario, cut);
+}
