@@ -39,6 +39,18 @@ const ENDINGS: Readonly<Record<string, RegExp>> = {
   'paytm card': /the shop loses ₹300\.$/,
   'paytm neft': /was paid after 12\.0\ss\./,
   'paytm crowd': /The price: ₹[\d,]+ below zero, in [1-9]\d* of 5\d wallets\.$/,
+  'whatif no-delay':
+    /^A payment takes 0\sms; with 4G, 1\d\d\sms\. Delhi was refused 2\d\d times; with 4G, 2\d\d\.$/,
+  'whatif no-delay-ap': /^A payment takes 0\sms, and the checker found \d{3} violations\./,
+  'whatif satellites': /never impossible\. Delhi was refused 2\d\d times\.$/,
+  'whatif coin': /With tails, Delhi was refused 5\d\d times\.$/,
+  'monsoon-2023 night':
+    /^These decisions gave Andheri (19|20)\d more answers .* lost \d{2,3} acknowledged writes\.$/,
+  'monsoon-2023 hands-off':
+    /^Andheri was refused (29|30)\d times\. No acknowledged write is lost\.$/,
+  'monsoon-2023 stay':
+    /^These decisions gave Andheri 2[56]\d more answers .* lost \d{3} acknowledged writes\.$/,
+  'monsoon-2023 forward': /^Andheri got (29|30)\d more answers .* no write is lost\.$/,
 };
 
 function play({ scenario }: SystemRecord, one: Try) {

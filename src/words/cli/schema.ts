@@ -70,6 +70,7 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   loss: 'Probability that a message that enters is lost.',
   duplication:
     'Probability that a message between two machines, entering here first, arrives twice.',
+  medium: 'How the map draws it; absent: as a cable. It has no effect on the run.',
   capacity: 'Bytes a second, each way: larger messages take longer. Absent: size takes no time.',
   paths: 'One-way latency of whole routes, by pair of places, in place of the sum over the cables.',
   from: 'Id of the place where the route begins.',
@@ -186,6 +187,8 @@ export const schemaDescriptions: Readonly<Record<string, string>> = {
   bug: 'An injected bug, by the name that `swarm --list-bugs` gives it.',
   clients: 'Clients: phones, which the user operates, and clients with a workload.',
   service: 'Id of a service.',
+  'crowd.first':
+    'Numbers them before the listed clients, so that listing another leaves their requests as they are.',
   'crowd.service': 'Id of the service it uses; default: the first.',
   host: 'Id of a machine.',
   'clients[].host': 'Id of the machine that coordinates for this client.',
@@ -316,6 +319,7 @@ export const systemDescriptions = {
     'The readings shown beside the dashboard, each perhaps with a condition that must hold.',
   views: 'The keys between which the viewer can switch.',
   sliders: 'Settings with a few named steps, which combine with any choice.',
+  clock: 'The time of day in the story: how much of the run one of its hours is.',
   tries: 'Demonstrations that the page plays by itself.',
   endings: 'The first whose conditions hold sums up the run.',
   readings: 'Numbers of a run, by name.',

@@ -1,0 +1,158 @@
+/** Decisions and the grid, on the real engine. The batch worker runs in this process, a message at a time. */
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, it, vi } from 'vitest';
+import { createSimulation } from '../../src/engine/index.ts';
+import { builtInSystem, valuesOf } from '../../src/engine/internal.ts';
+import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
+import type { OpenTrial } from '../../src/worker/trial/client.ts';
+import { sample } from '../../src/worker/trial/sample.ts';
+import { openHouse } from './house.tsx';
+import type { House } from './house.tsx';
+
+vi.setConfig({ testTimeout: 120_000 });
+const SOON = { timeout: 30_000 };
+const SECOND = 1_000_000;
+
+const batch = vi.hoisted(() => ({ waiting: [] as (() => void)[] }));
+vi.mock('../../src/worker/trial/client.ts', () => {
+  const openTrial: OpenTrial = (question, hear) => {
+    const samples = question.kind === 'sample' ? question.samples : [];
+    batch.waiting = samples.map((one) => () => sample({ kind: 'sample', samples: [one] }, hear));
+    return () => void (batch.waiting = []);
+  };
+  return { openTrial };
+});
+const measureNext = () => act(() => batch.waiting.shift()!());
+
+const button = (name: string | RegExp) => screen.findByRole('button', { name }, SOON);
+const settled = (house: House): void => {
+  house.settle();
+  house.until(({ replaying }) => replaying === null);
+};
+const eventually = (house: House, check: () => void) =>
+  waitFor(() => {
+    house.settle();
+    check();
+  }, SOON);
+
+async function open(system: string, panel: string) {
+  const house = await openHouse({ free: true });
+  const { actions } = house.theatre.app;
+  actions.openStage(system);
+  house.until(({ scenario, replaying }) => scenario.name === system && replaying === null);
+  actions.play(false);
+  fireEvent.click(await button(panel));
+  return { house, actions, panel: await screen.findByRole('dialog', { name: panel }, SOON) };
+}
+
+it('takes a decision back by keyboard, counts the ending again, and undoes it', async () => {
+  const user = userEvent.setup();
+  const { house, actions, panel } = await open('monsoon-2023', 'Decisions');
+  expect(within(panel).getAllByRole('listitem')).toHaveLength(6);
+  expect(panel.textContent).toMatch(/An hour of the story is 10\ss of the run/);
+  actions.look(60 * SECOND);
+  await eventually(house, () => expect(panel.textContent).toMatch(/found \d+ violations\./));
+
+  (await button('Take back: Switch orders to AP')).focus();
+  await user.keyboard('{Enter}');
+  await eventually(house, () => expect(panel.textContent).toMatch(/was refused [78]\d times\./));
+  expect(house.state().run.settings).toEqual([{ path: 'timeline.to-ap.off', value: true }]);
+  expect(house.state().playhead).toBe(60 * SECOND);
+  expect(document.activeElement).toBe(await button('Restore: Switch orders to AP'));
+  expect(screen.getByRole('button', { name: /^Refused [78]\d$/ })).toBeTruthy();
+
+  actions.undo();
+  await eventually(house, () => expect(house.state().run.settings).toEqual([]));
+  await button('Take back: Switch orders to AP');
+});
+
+it('moves a decision on top of a strategy, with what the operator saw by then, and a link keeps it', async () => {
+  const { house, actions, panel } = await open('monsoon-2023', 'Decisions');
+  const chosen = { path: 'strategy', value: 'stay' };
+  actions.tune([chosen]);
+  settled(house);
+  const slider = (what: string) => within(panel).getByRole('slider', { name: `Time: ${what}` });
+  const row = () => slider('Switch orders to AP').closest('li')!.textContent;
+  expect(slider('Switch orders back to CP').getAttribute('aria-valuetext')).toBe('15:00');
+  measureNext();
+  expect(row()).toMatch(/^05:00Operator: .* refused (\d\d) of \1 requests\.$/);
+
+  // Dragging only shows the time.
+  fireEvent.input(slider('Switch orders to AP'), { target: { value: 35 * SECOND } });
+  settled(house);
+  expect(row()).toMatch(/^03:30/);
+  expect(house.state().run.settings).toEqual([chosen]);
+  fireEvent.change(slider('Switch orders to AP'));
+  settled(house);
+  const moved = [chosen, { path: 'timeline.to-ap.at', value: 35 * SECOND }];
+  expect(house.state().run.settings).toEqual(moved);
+  measureNext();
+  expect(row()).toMatch(/^03:30.* refused \d of \d\d requests\.$/);
+
+  const { fragment } = actions.link({});
+  fireEvent.click(await button('Reset all'));
+  settled(house);
+  expect(house.state().run.settings).toEqual([chosen]);
+  actions.openLink(fragment);
+  settled(house);
+  expect(house.state().run.settings).toEqual(moved);
+});
+
+it('lists the decisions of a scenario file that is no system', async () => {
+  const house = await openHouse({ free: true });
+  const cut = { kind: 'cut', at: 5 * SECOND, fibres: ['harbour'] };
+  const timeline = [
+    { ...cut, id: 'dig', by: 'builder' },
+    { ...cut, id: 'unlisted', fibres: ['airoli'] },
+  ];
+  house.theatre.app.actions.openFile(JSON.stringify({ ...mumbai, name: 'mine', timeline }));
+  house.until(({ scenario, replaying }) => scenario.name === 'mine' && replaying === null);
+  fireEvent.click(await button('Decisions'));
+  const panel = await screen.findByRole('dialog', { name: 'Decisions' }, SOON);
+  expect(within(panel).getByRole('listitem').textContent).toMatch(/^5\.0\ssbuilder: .*harbour/i);
+  fireEvent.click(await button(/^Take back: /));
+  settled(house);
+  expect(house.state().scenario.timeline.map(({ id }) => id)).toEqual(['unlisted']);
+  await button(/^Restore: /);
+});
+
+it('measures a grid cell by cell, stops and continues, and opens the run of a cell', async () => {
+  const user = userEvent.setup();
+  const { house, actions, panel } = await open('whatif', 'Compare all');
+  const table = within(within(panel).getByRole('table'));
+  expect(table.getAllByRole('rowheader')).toHaveLength(6);
+  expect(table.getAllByRole('columnheader')).toHaveLength(4);
+  measureNext();
+  await button(
+    /^4G, CP, no partition\. Payment p50: 1\d\d\sms\. Delhi answered: 100\s%\. Violations: 0$/,
+  );
+
+  await user.click(await button('Stop'));
+  expect(batch.waiting).toEqual([]);
+  expect(panel.textContent).toContain('1 of 24 runs');
+  await button('4G, AP, storm. Not measured yet');
+  await user.click(await button('Continue'));
+  expect(batch.waiting).toHaveLength(23);
+  for (let i = 0; i < 3; i++) measureNext();
+  await button(/^4G, CP, storm\. .* Delhi answered: 0\s% \(target missed\)\. Violations: 0$/);
+
+  const cell = await button(/^4G, AP, storm\. Payment/);
+  const name = cell.getAttribute('aria-label');
+  const before = house.state().run;
+  cell.focus();
+  await user.keyboard('{Enter}');
+  settled(house);
+  const { run, playhead, playing } = house.state();
+  expect(house.state().panel).toBeNull();
+  expect([run.scenario, run.mode, playhead, playing]).toEqual(['whatif', 'ap', 15 * SECOND, false]);
+  const simulation = createSimulation(run);
+  simulation.runUntil(playhead);
+  const { violations } = builtInSystem('whatif')!.readings;
+  expect(name).toContain(
+    `Violations: ${valuesOf({ n: violations! }, simulation)['n']} (target missed)`,
+  );
+
+  actions.undo();
+  await eventually(house, () => expect(house.state().run).toEqual(before));
+});

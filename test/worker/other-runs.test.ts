@@ -1,0 +1,81 @@
+/** Readings of another strategy on the page, and the runs behind a grid. */
+import { expect, it } from 'vitest';
+import { createSimulation } from '../../src/engine/index.ts';
+import type { Run, Simulation } from '../../src/engine/index.ts';
+import { builtInSystem, evaluate, runOf } from '../../src/engine/internal.ts';
+import type { Reading } from '../../src/engine/internal.ts';
+import { gridRun } from '../../src/store/run/grid-runs.ts';
+import { OtherRunCache } from '../../src/worker/run/other-runs.ts';
+
+const SECOND = 1_000_000;
+const monsoon = builtInSystem('monsoon-2023')!;
+const whatif = builtInSystem('whatif')!;
+
+function simulated(run: Run, seconds: number): Simulation {
+  const simulation = createSimulation(run);
+  simulation.runUntil(seconds * SECOND);
+  return simulation;
+}
+
+/** Andheri is cut off from 3 s, and under AP from 5 s. */
+const early: Run = {
+  ...runOf(monsoon, {}, 1),
+  settings: [
+    { path: 'timeline.first-cut.at', value: 3 * SECOND },
+    { path: 'timeline.second-cut.at', value: 3 * SECOND },
+    { path: 'timeline.to-ap.at', value: 5 * SECOND },
+    { path: 'timeline.to-ap.off', value: false },
+  ],
+};
+const handsOff = { measure: 'unanswered', service: 'orders', strategy: 'hands-off' } as const;
+
+it('continues the other run while time moves forward, and starts again when it goes back', () => {
+  const cache = new OtherRunCache();
+  const others = [6, 9, 7].map((seconds) => {
+    const simulation = simulated(early, seconds);
+    const work = cache.catchUp([handsOff], simulation);
+    let step = work.next();
+    while (!step.done) step = work.next();
+    expect(evaluate(handsOff, simulation, step.value)).toEqual(evaluate(handsOff, simulation));
+    return step.value(handsOff, simulation);
+  });
+  expect(others[1]).toBe(others[0]);
+  expect(others[2]).not.toBe(others[0]);
+});
+
+it('measures under a strategy even where the run sets the same field, and keeps its other settings', () => {
+  const simulation = simulated(early, 10);
+  const value = (reading: Reading) => evaluate(reading, simulation).value;
+  const settings = [...early.settings.slice(0, 2), { path: 'strategy', value: 'hands-off' }];
+  const own = { measure: 'unanswered', service: 'orders' } as const;
+  expect(value(handsOff)).toBe(evaluate(own, simulated({ ...early, settings }, 10)).value);
+  expect(value(handsOff)).toBeGreaterThan(value(own)! + 10);
+});
+
+it('selects the last moments by `last`, and multiplies by `times`', () => {
+  const simulation = simulated(early, 6);
+  const recent = simulation.history.filter(
+    ({ invokedAt, outcome }) => outcome !== null && invokedAt >= 4 * SECOND,
+  );
+  expect(recent.length).toBeGreaterThan(30);
+  const reading: Reading = { op: 'times', of: [{ measure: 'requests', last: 2 * SECOND }, 20] };
+  expect(evaluate(reading, simulation).value).toBe(20 * recent.length);
+});
+
+it.each(whatif.grid!.columns)('a cell of the column %s is the run of that variant', (variant) => {
+  const run = gridRun(whatif, { scenario: 'whatif', seed: 1 }, 'low-satellites', variant);
+  expect(run.scenario).toBe('whatif');
+  const [opened, claimed] = [run, runOf(whatif, { strategy: 'low-satellites', variant }, 1)].map(
+    (one) => simulated(one, 0).scenario,
+  );
+  expect(opened).toEqual(claimed);
+});
+
+it.each([whatif, monsoon])('the idle phones of $scenario.name change no trace', (system) => {
+  const clients = system.scenario.clients.filter(({ workload }) => workload);
+  expect(clients.length).toBeLessThan(system.scenario.clients.length);
+  const run = runOf(system, {}, 1);
+  const { strategies: _, invariants: __, ...rest } = system.scenario;
+  const without = { ...run, scenario: { ...rest, clients } };
+  expect(simulated(run, 3).traceHash()).toBe(simulated(without, 3).traceHash());
+});
