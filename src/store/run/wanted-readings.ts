@@ -27,7 +27,7 @@ export class WantedReadings {
 
   /** What to ask now, if anything: twice a second while the run plays, at once where it stands. */
   due({ playhead, playing, speed }: Pick<State, 'playhead' | 'playing' | 'speed'>): Study | null {
-    const pause = playing ? WHILE_PLAYING * Math.max(1, speed.factor) : 0;
+    const pause = playing ? WHILE_PLAYING * speed.factor : 0;
     const moved = Math.abs(playhead - (this.askedAt ?? Infinity));
     if (this.wanted.length === 0 || moved === 0 || moved < pause) return null;
     this.askedAt = playhead;

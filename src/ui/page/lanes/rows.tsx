@@ -8,6 +8,7 @@ import type { Metrics } from '../../../store/state/state.ts';
 import { count, shortTime } from '../../../words/format.ts';
 import type { LaneMessages } from '../../../words/load-lanes.ts';
 import { useActions, useApp, useWords } from '../../base/context.ts';
+import { useEverySystem } from '../../base/systems.ts';
 import {
   availabilityGrade,
   availabilityText,
@@ -133,7 +134,12 @@ function ConsistencyRows({ says, metrics, scale }: Part & { readonly scale: numb
   const { grade, text } = consistencyOf(says.rows, scenario, metrics);
   // Data that merges is not meant to be linearizable: only what it loses counts against it.
   const { merges, isRegister } = lookedAt(scenario);
-  const anomalies = isRegister ? ANOMALIES : merges ? (['lostWrites'] as const) : [];
+  const checked: readonly string[] = isRegister ? ANOMALIES : merges ? ['lostWrites'] : [];
+  // The systems are columns of one table, so each has the rows that any of them needs.
+  const hasRegisters = useEverySystem((apps) =>
+    apps.some(({ store }) => lookedAt(store.getState().scenario).isRegister),
+  );
+  const anomalies = ANOMALIES.filter((kind) => hasRegisters || checked.includes(kind));
   // The dashboard's text is then the number of violations, which is the next row here.
   const said = metrics.violations > 0 ? consistency.notLinearizable : text;
   const verdict = (
@@ -155,11 +161,11 @@ function ConsistencyRows({ says, metrics, scale }: Part & { readonly scale: numb
         <Bar
           key={kind}
           label={consistency.names[kind]}
-          share={metrics[kind] / scale}
-          grade={metrics[kind] === 0 ? 'good' : 'bad'}
+          share={checked.includes(kind) ? metrics[kind] / scale : 0}
+          grade={!checked.includes(kind) ? 'none' : metrics[kind] === 0 ? 'good' : 'bad'}
           minor={index > 0}
         >
-          {count(metrics[kind])}
+          {checked.includes(kind) ? count(metrics[kind]) : '–'}
         </Bar>
       ))}
     </Group>

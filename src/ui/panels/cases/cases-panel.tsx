@@ -50,7 +50,6 @@ export function CasesPanel() {
           <div className="cases-readings" role="group" aria-label={says.reading}>
             {rows.map((one) => chip(one.reading))}
           </div>
-          <p>{textOf(shell, `reading.${name}.gloss`)}</p>
           {groups && groups.length > 0 && (
             <CaseTable
               key={name}
@@ -63,6 +62,7 @@ export function CasesPanel() {
           {groups?.length === 0 && (
             <p className="panel-lead">{values?.[name] ? says.notItemised : says.none}</p>
           )}
+          <p>{textOf(shell, `reading.${name}.gloss`)}</p>
           {reading.price !== undefined && (
             <Price
               key={`${name} price`}

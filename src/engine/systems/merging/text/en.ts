@@ -42,13 +42,15 @@ export const text = {
     'The replicas converge, but an invariant such as “no seat is sold twice” can still break. Of 90 seats {seats-sold} are sold.',
 
   // Controls: choices, sliders, views and readings.
+  'choice.cp.gloss': 'may refuse',
+  'choice.tunable.gloss': 'set R and W',
   'choice.ap.gloss': 'CRDT: merge',
   'choice.later-wins': 'LWW',
   'choice.later-wins.gloss': 'last write wins',
   'choice.shared-out': 'Escrow',
   'choice.shared-out.gloss': 'city shares',
   'choice.decided-by-hand': 'Siblings',
-  'choice.decided-by-hand.gloss': 'keep all versions',
+  'choice.decided-by-hand.gloss': 'all versions',
   'view.likes.likes': 'Likes',
   'view.seats.seats': 'Seats',
   'view.shared.list': 'Shopping list',

@@ -40,6 +40,8 @@ export const text = {
     'Replicas converge toh karte hain, par “koi seat do baar na bike” jaisa invariant toot sakta hai. 90 seats mein se {seats-sold} biki.',
 
   // Controls: choices, sliders, views and readings.
+  'choice.cp.gloss': 'mana sambhav',
+  'choice.tunable.gloss': 'R, W chuniye',
   'choice.ap.gloss': 'CRDT: merge',
   'choice.later-wins': 'LWW',
   'choice.later-wins.gloss': 'last write wins',

@@ -40,6 +40,8 @@ export const text = {
     'Replica converge तो करते हैं, पर “कोई सीट दो बार न बिके” जैसा invariant टूट सकता है। 90 सीटों में से {seats-sold} बिकीं।',
 
   // Controls: choices, sliders, views and readings.
+  'choice.cp.gloss': 'मना संभव',
+  'choice.tunable.gloss': 'R, W चुनिए',
   'choice.ap.gloss': 'CRDT: मर्ज',
   'choice.later-wins': 'LWW',
   'choice.later-wins.gloss': 'last write wins',

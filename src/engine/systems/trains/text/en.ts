@@ -41,6 +41,9 @@ export const text = {
     'No: the replicas are up, but cannot reach each other. Partitioned so far: {partition-time}.',
 
   // Controls: choices, sliders, views and readings.
+  'choice.cp.gloss': 'may refuse',
+  'choice.ap.gloss': 'always answer',
+  'choice.tunable.gloss': 'set R and W',
   'choice.say-how-old': 'Bounded',
   'choice.say-how-old.gloss': 'stale up to 10 s',
   'view.boards.expected': 'Next train',

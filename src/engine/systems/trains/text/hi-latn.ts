@@ -42,6 +42,9 @@ export const text = {
     'Nahi: replicas chalu hain, par ek-doosre tak pahunch nahi paate. Ab tak partition: {partition-time}.',
 
   // Controls: choices, sliders, views and readings.
+  'choice.cp.gloss': 'mana sambhav',
+  'choice.ap.gloss': 'jawab zaroor',
+  'choice.tunable.gloss': 'R, W chuniye',
   'choice.say-how-old': 'Bounded',
   'choice.say-how-old.gloss': '10 s tak stale',
   'view.boards.expected': 'Agli train',

@@ -39,6 +39,9 @@ export const text = {
   'measured.3': 'नहीं: replica चालू हैं, पर एक-दूसरे तक पहुँच नहीं पाते। अब तक partition: {partition-time}।',
 
   // Controls: choices, sliders, views and readings.
+  'choice.cp.gloss': 'मना संभव',
+  'choice.ap.gloss': 'जवाब ज़रूर',
+  'choice.tunable.gloss': 'R, W चुनिए',
   'choice.say-how-old': 'Bounded',
   'choice.say-how-old.gloss': '10 s तक stale',
   'view.boards.expected': 'अगली ट्रेन',
