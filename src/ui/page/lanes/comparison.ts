@@ -49,11 +49,9 @@ export interface Winners {
   readonly available: readonly number[];
   /** The lowest figure among those that are available. */
   readonly worstAvailable: Availability | null;
-  readonly merges: boolean;
-  /** Whether consistency is checked at all. */
-  readonly isChecked: boolean;
-  /** Linearizable, or converged where the data merges. */
-  readonly consistent: readonly number[];
+  /** Among the systems whose data is a register, and those whose data merges. Null: there are none. */
+  readonly linearizable: readonly number[] | null;
+  readonly converged: readonly number[] | null;
   readonly fastest: readonly number[];
   readonly bestP50: Micros | null;
 }
@@ -69,9 +67,8 @@ function judged(metrics: Metrics): Availability[] {
 
 /** Null until every system has finished a request. One with an injected bug says nothing about its mode. */
 export function winnersOf(says: DashboardMessages, systems: readonly System[]): Winners | null {
-  const [first] = systems;
   const isSound = (system: System) => hasRun(system) && mistakesIn(system.scenario).length === 0;
-  if (!first || !systems.every(isSound)) return null;
+  if (systems.length === 0 || !systems.every(isSound)) return null;
   const metrics = systems.map(({ slice }) => metricsOf(slice));
   const figures = metrics.map(judged);
   if (figures.some((each) => each.length === 0)) return null;
@@ -85,18 +82,19 @@ export function winnersOf(says: DashboardMessages, systems: readonly System[]): 
   const measured = medians.filter((p50) => p50 !== null);
   const bestP50 = measured.length === 0 ? null : Math.min(...measured);
   const { sides } = availabilityBars(metrics[0]!);
-  const { merges, isRegister } = lookedAt(first.scenario);
+  const consistentAmong = (kind: 'isRegister' | 'merges'): number[] | null => {
+    const among = positions(systems, ({ scenario }) => lookedAt(scenario)[kind]);
+    const isGood = (index: number): boolean =>
+      consistencyOf(says, systems[index]!.scenario, metrics[index]!).grade === 'good';
+    return among.length === 0 ? null : among.filter(isGood);
+  };
   return {
     // "On both sides" is claimed only once each has been asked.
     sides: figures.every((each) => each.length === sides.length) ? sides.length : 0,
     available,
     worstAvailable: worstFirst[0] ?? null,
-    merges,
-    isChecked: merges || isRegister,
-    consistent: positions(
-      systems,
-      ({ scenario, slice }) => consistencyOf(says, scenario, metricsOf(slice)).grade === 'good',
-    ),
+    linearizable: consistentAmong('isRegister'),
+    converged: consistentAmong('merges'),
     // Equal as printed is a tie.
     fastest: positions(medians, (p50) => p50 !== null && shortTime(p50) === shortTime(bestP50!)),
     bestP50,

@@ -36,10 +36,11 @@ export function headlineOf(
     return figure ? `${label}: ${who} (${figure})` : `${label}: ${who}`;
   };
   const { worstAvailable: worst, bestP50 } = winners;
-  const consistent = winners.merges ? rows.consistency.converged : rows.consistency.linearizable;
   return [
     part(headline.available(winners), winners.available, worst && availabilityText(worst)),
-    ...(winners.isChecked ? [part(consistent, winners.consistent)] : []),
+    ...(['linearizable', 'converged'] as const).flatMap((kind) =>
+      winners[kind] ? [part(rows.consistency[kind], winners[kind])] : [],
+    ),
     ...(bestP50 === null ? [] : [part(headline.fastest, winners.fastest, shortTime(bestP50))]),
   ].join('\u00a0· ');
 }
