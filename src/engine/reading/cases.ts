@@ -90,6 +90,7 @@ function find(reading: Reading, run: Simulation): Found[] {
   // Its operations are not in this run's history.
   if (measurementsIn(reading).some(isOfOtherRun)) return [];
   const measured = 'op' in reading ? undefined : reading;
+  // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- any other measure's cases are its operations
   switch (measured?.measure) {
     case 'discrepancies':
     case 'discrepancyAmount':
@@ -147,8 +148,12 @@ export function casesOf(reading: Reading, run: Simulation): CaseGroup[] {
     const all = found.filter((one) => one.kind === kind);
     const listed = [...all.filter(isOwn), ...all.filter((one) => !isOwn(one))]
       .slice(0, CASES_MAX)
-      .map(({ kind: _, operations, ...rest }) => ({
-        ...rest,
+      .map(({ service, key, amount, before, postedAt, operations }) => ({
+        service,
+        key,
+        amount,
+        before,
+        postedAt,
         operations: operations.slice(0, CASES_MAX).map(described),
       }));
     return { kind, count: all.length, amount: sum(all.map(({ amount }) => amount)), listed };

@@ -47,9 +47,9 @@ export function CasesPanel() {
     <Panel title={reading ? `${says.title}: ${labelOf(name)}` : says.title}>
       {reading ? (
         <div className="cases">
-          <div className="cases-readings" role="group" aria-label={says.reading}>
+          <fieldset className="cases-readings" aria-label={says.reading}>
             {rows.map((one) => chip(one.reading))}
-          </div>
+          </fieldset>
           {groups && groups.length > 0 && (
             <CaseTable
               key={name}
@@ -72,9 +72,9 @@ export function CasesPanel() {
             />
           )}
           {names.length > 1 && (
-            <div className="cases-readings" role="group" aria-label={says.related}>
+            <fieldset className="cases-readings" aria-label={says.related}>
               {names.slice(1).map(chip)}
-            </div>
+            </fieldset>
           )}
         </div>
       ) : (
