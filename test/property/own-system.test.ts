@@ -1,0 +1,105 @@
+/** The manual's example of a system file, through links, saved runs and the editor. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { createSimulation, resolveScenario } from '../../src/engine/index.ts';
+import type { Run, Scenario } from '../../src/engine/index.ts';
+import { systemOf, textIn } from '../../src/engine/internal.ts';
+import { firstRun } from '../../src/files/run-file.ts';
+import { encodeLink } from '../../src/share/link.ts';
+import { draftLink, draftOf, draftText, reducedIn } from '../../src/store/draft/draft.ts';
+import { without } from '../../src/store/draft/edits.ts';
+import { withName } from '../../src/store/draft/names.ts';
+import { openFragment, openText, textOf } from '../../src/store/files/documents.ts';
+import type { Opened } from '../../src/store/files/documents.ts';
+
+const FILE = readFileSync(
+  new URL('../../src/engine/systems/cricket.json', import.meta.url),
+  'utf8',
+);
+
+function runIn(opened: Opened): Run {
+  if (!opened.ok) throw new Error(JSON.stringify(opened.notice));
+  return opened.link.run;
+}
+const recordIn = (opened: Opened) => systemOf(runIn(opened).scenario)?.record;
+
+const RUN = runIn(openText(FILE));
+const RECORD = recordIn(openText(FILE))!;
+const DRAFT = draftOf(RUN)!;
+
+test('the example opens without a warning, and is the same as a run file, a draft and a link', () => {
+  expect(openText(FILE)).not.toHaveProperty('doubt');
+  expect(RECORD.text?.en?.['name']).toBe('Cricket score');
+  expect(recordIn(openText(textOf(RUN, 1)))).toEqual(RECORD);
+  expect(recordIn(openText(draftText(DRAFT)))).toEqual(RECORD);
+  expect(recordIn(openFragment(draftLink(DRAFT)))).toEqual(RECORD);
+});
+
+test('the carried system does not reach the simulation', () => {
+  const { system: _, ...plain } = RUN.scenario as Scenario;
+  const [carrying, bare] = [RUN, firstRun(plain)].map((run) => {
+    const simulation = createSimulation(run);
+    simulation.runUntil(5_000_000);
+    return simulation.traceHash();
+  });
+  expect(carrying).toBe(bare);
+  expect(resolveScenario(RUN)).not.toHaveProperty('value.system');
+});
+
+test('a built-in name does not make a file the built-in system', () => {
+  const opened = openText(FILE.replace('"cricket"', '"trains"'));
+  expect(recordIn(opened)?.text).toEqual(RECORD.text);
+  expect(systemOf(runIn(opened).scenario)?.builtIn).toBeUndefined();
+  expect(systemOf({ ...RECORD.scenario, name: 'trains' })).toBeUndefined();
+});
+
+test('a saved run whose system is damaged is refused at that field', () => {
+  expect(openText(textOf(RUN).replace('"reading":"stale-reads"', '"reading":"x"'))).toMatchObject({
+    notice: { parameters: { field: 'scenario.system.scoreboard.1.reading', id: 'x' } },
+  });
+});
+
+test('a missing sentence comes from a language that the file has', () => {
+  const texts = { hi: { name: 'स्कोर', about: 'क्या?' }, 'hi-Latn': { name: 'Score' } };
+  expect(textIn(texts, 'en')).toEqual({ name: 'Score', about: 'क्या?' });
+  expect(textIn(texts, 'hi')).toEqual(texts.hi);
+});
+
+test.each([
+  { what: 'site', id: 'delhi' },
+  { what: 'client', id: 'kabir' },
+  { what: 'service', id: 'boards' },
+  { what: 'wallet', id: 'runs', service: 'boards' },
+] as const)('its tries follow a renamed $what', (thing) => {
+  const draft = withName(DRAFT, thing, 'other');
+  expect(reducedIn(draft)).toEqual([]);
+  const { tries } = recordIn(openText(draftText(draft)))!;
+  expect(tries).toHaveLength(RECORD.tries!.length);
+  expect(JSON.stringify(tries)).toContain('other');
+});
+
+test.each([
+  ['a file', DRAFT],
+  ['a built-in system', draftOf(firstRun('trains'))!],
+])('deleting a client of %s leaves out the tries that need it, and keeps the rest', (_, whole) => {
+  expect(reducedIn(whole)).toEqual([]);
+  const draft = without(whole, 'client', 'kabir');
+  expect(reducedIn(draft)).toEqual(['tries']);
+  const record = recordIn(openText(draftText(draft)))!;
+  expect(record.tries).toEqual([]);
+  expect(record.scoreboard).toHaveLength(4);
+});
+
+test('a system with too much text for a link is refused with the limit', () => {
+  const noise = (from: number): string =>
+    Array.from({ length: 50 }, (_, i) =>
+      Math.sin(from + i)
+        .toString(36)
+        .slice(3, 12),
+    ).join('');
+  const more = Array.from({ length: 100 }, (_, i) => `"said.${i}": "${noise(50 * i)}",`);
+  const run = runIn(openText(FILE.replace('"en": {', `"en": { ${more.join('')}`)));
+  expect(encodeLink({ run, playhead: 0 })).toMatchObject({
+    problem: { kind: 'too-large', parameters: { limit: 16_000 } },
+  });
+});
