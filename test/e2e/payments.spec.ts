@@ -1,5 +1,5 @@
 /** Payments between banks in a real browser: by thumb, by link, and with a crowd. */
-import { en as says } from '../../src/words/payments/en.ts';
+import { en as says } from '../../src/words/flows/en.ts';
 import { expectHash, openRun, replayed, runOf } from './run-by-link.ts';
 import { findings, withAxe } from './steps/axe.ts';
 import { expect, test } from './steps/test.ts';
@@ -11,13 +11,15 @@ test('a payment is followed through both banks, and axe finds nothing @touch', a
     'Paid · ₹300 to Divya',
     { timeout: 60_000 },
   );
-  await expect(page.getByRole('region', { name: says.way.title })).toContainText('credited ₹300');
+  await expect(page.getByRole('region', { name: says.trail.title })).toContainText(
+    'credit ₹300 Bengaluru bank done',
+  );
   await expect(page.getByRole('button', { name: /^Bengaluru bank: ₹/ })).toHaveAccessibleName(
     /₹5,300, Divya’s account/,
   );
   await withAxe(page);
   expect(await findings(page)).toEqual([]);
-  await page.getByRole('button', { name: 'See why' }).click();
+  await page.getByRole('button', { name: says.trail.open }).click();
   await expect(page.getByRole('row', { name: /^Mumbai bank: debit ₹300/ })).toContainText('yes');
   expect(await findings(page)).toEqual([]);
 });
@@ -29,6 +31,6 @@ test('the evening has on the page the hash and the Pending that it has in Node @
   const there = replayed(run, 100_000_000);
   await openRun(page, run, 100_000_000);
   const { pending } = there.flows!.payments()!.tally;
-  await expect(page.getByRole('button', { name: /^Pending\?/ })).toContainText(`${pending} now`);
+  await expect(page.getByRole('list', { name: 'Load' })).toContainText(`${pending} Pending`);
   await expectHash(page, there.traceHash());
 });

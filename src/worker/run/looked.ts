@@ -108,7 +108,9 @@ function sightOf(services: Scenario['services'], service: string, key: Key): Loo
   const settings = services[service]!;
   const { kind, flow, join = 'last-writer' } = groupOf(settings, key) ?? {};
   const isBehindFlows =
-    !isFlow(settings, key) && Object.values(services).some((one) => isFlow(one, key));
+    key.startsWith(`${service}:`) &&
+    !isFlow(settings, key) &&
+    Object.values(services).some((one) => isFlow(one, key));
   return {
     service,
     key,

@@ -1,0 +1,31 @@
+/** What the page shows of flows, against the audit of the same run. */
+import { expect, test } from 'vitest';
+import { ENGINE_REVISION, createSimulation } from '../../src/engine/index.ts';
+
+test('in a retry storm the counts are the audit’s, and status checks far outnumber payments', () => {
+  const simulation = createSimulation(
+    {
+      scenario: 'upi-evening',
+      settings: [{ path: 'strategy', value: 'storm' }],
+      seed: 1,
+      interventions: [],
+      engineRevision: ENGINE_REVISION,
+    },
+    { measured: false, notes: true },
+  );
+  simulation.runUntil(68_000_000);
+  expect(simulation.flows!.seen('switch')).toMatchObject({ checks: [], pending: [] });
+  simulation.runUntil(98_000_000);
+  const seen = simulation.flows!.seen('switch');
+  const { tally, money, signs } = simulation.flows!.payments()!;
+  expect(seen.pending).toHaveLength(tally.pending);
+  expect(seen.endedLate).toEqual({ ok: tally.paidLate, other: tally.returnedLate });
+  expect(seen.inFlight).toBe(money!.onTheWay);
+  expect(seen.unfinished.slice(0, 3)).toEqual(signs.slice(0, 3));
+  expect(seen.checks.length).toBeGreaterThan(10 * seen.requests.length);
+  // Each Pending payment is checked twice a second.
+  expect(seen.checks.length).toBeLessThanOrEqual(2 * tally.werePending);
+  expect(seen.links.find(({ callee }) => callee === 'bank-bengaluru')!.overdue).toBeGreaterThan(
+    100,
+  );
+});

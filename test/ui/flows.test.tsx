@@ -1,0 +1,220 @@
+/** Phones, the trail and the map's marks for flows and sums, on the real engine. */
+import { fireEvent, screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, it, vi } from 'vitest';
+import type { Scenario } from '../../src/engine/index.ts';
+import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
+import type { Language } from '../../src/store/state/state.ts';
+import { loadFlowWords } from '../../src/words/load-flows.ts';
+import { openHouse } from './house.tsx';
+import type { House } from './house.tsx';
+
+vi.setConfig({ testTimeout: 120_000 });
+const SOON = { timeout: 15_000 };
+const SECOND = 1_000_000;
+
+async function open(stage: string | Scenario, language: Language = 'en'): Promise<House> {
+  const house = await openHouse({ free: true, language });
+  const { actions } = house.theatre.app;
+  const name = typeof stage === 'string' ? stage : stage.name;
+  actions.openStage(stage);
+  house.until(({ scenario, replaying }) => scenario.name === name && replaying === null);
+  actions.setSpeed(10);
+  actions.play(true);
+  house.until(({ playhead }) => playhead > 2 * SECOND);
+  return house;
+}
+
+async function openUpi(): Promise<House> {
+  const house = await open('upi');
+  await screen.findByRole('button', { name: 'Meera: Pay Divya ₹300' }, SOON);
+  await waitFor(() => expect(caption()).toMatch(/^One bank debits, another credits/), SOON);
+  return house;
+}
+
+const press = (key: string) => fireEvent.keyDown(document.body, { key });
+const phone = (name = 'Meera') =>
+  screen.getByRole('region', { name: new RegExp(`^${name}’s phone`) });
+/** Without a style sheet the wide and the narrow one are both there. */
+const trail = (name = 'What the phone cannot see') => screen.getAllByRole('region', { name })[0]!;
+const calls = (): string[] =>
+  within(trail())
+    .getAllByRole('listitem')
+    .map(({ textContent }) => textContent.replaceAll('\u00a0', ' '));
+const caption = (): string =>
+  document.querySelector('p.caption')?.textContent.replaceAll('\u00a0', ' ') ?? '';
+const tag = (name: string | RegExp) => screen.findByRole('img', { name }, SOON);
+const trailOf = ({ slice }: ReturnType<House['state']>, client = 'meera') =>
+  slice.flows?.trails[client];
+
+it('by keys alone: a payment is Pending, the phone knows less than the trail, and it ends as paid', async () => {
+  const house = await openUpi();
+  press('1');
+  house.until(({ slice }) => slice.groups.length > 1);
+  expect(caption()).toBe('Network partition: Bengaluru bank is cut off. The others go on.');
+  press('q');
+  house.until((state) => trailOf(state)?.heard != null);
+  expect(phone()).toHaveTextContent(
+    /Pending · ₹300 to Divya Don’t pay again\. Debited\. The credit to Divya is not confirmed\. Next check in \d+\ss\./,
+  );
+  expect(calls()).toEqual([
+    'debit ₹300 Mumbai bank done',
+    expect.stringMatching(/^credit ₹300 Bengaluru bank has not arrived · 2 attempts · retry in/),
+  ]);
+  expect(caption()).toBe('Bengaluru bank timed out. Credited or not? The switch cannot know.');
+  await tag(/: ₹300 in flight$/);
+  await tag('Bengaluru bank: 1 call unanswered');
+  screen.getByRole('button', { name: /^Mumbai bank.*₹4,700, Meera’s account/ });
+  screen.getByRole('button', { name: /^Switch, Chennai.*1, unfinished/ });
+  house.until((state) => trailOf(state)!.calls[1]!.attempts === 3);
+  press('0');
+  house.until(({ slice }) => slice.groups.length === 1);
+  expect(caption()).toBe('All is repaired. The next retry will get through.');
+  house.until((state) => trailOf(state)?.stage === 'paid');
+  expect(calls()[1]).toBe('credit ₹300 Bengaluru bank done · 4 attempts');
+  expect(phone()).toHaveTextContent('Pending');
+  expect(caption()).toBe('The outcome is known, but the phone has yet to ask for it.');
+  house.until((state) => trailOf(state)?.lateReply === 'ok');
+  expect(phone()).toHaveTextContent(/Paid after 46\.\d\ss/);
+});
+
+it('shows a credit whose reply was lost, and the money that a hasty refund makes of it', async () => {
+  const user = userEvent.setup();
+  const house = await openUpi();
+  house.theatre.app.actions.tune([{ path: 'strategy', value: 'hasty' }]);
+  await waitFor(() => expect(house.state().run.settings).toHaveLength(1), SOON);
+  house.until(({ replaying }) => replaying === null);
+  press('2');
+  house.until(({ slice }) => slice.faults.blocked.length > 0);
+  expect(caption()).toBe('One-way partition: Bengaluru bank gets calls, but its replies are lost.');
+  await user.click(screen.getByRole('button', { name: 'Meera: Pay Divya ₹300' }));
+  house.until((state) => trailOf(state)?.operation.outcome === 'declined');
+  expect(calls()).toEqual([
+    'debit ₹300 Mumbai bank rolled back',
+    'credit ₹300 Bengaluru bank done · no reply',
+    'refund Mumbai bank done',
+  ]);
+  await tag(/: ₹300 from nowhere$/);
+  await user.click(within(trail()).getByRole('button', { name: 'All calls' }));
+  const panel = await screen.findByRole('dialog', { name: 'Where the money is' }, SOON);
+  const row = await within(panel).findByRole('row', { name: /Bengaluru bank: credit ₹300/ }, SOON);
+  expect(row).toHaveTextContent('none yet');
+  expect(panel).toHaveTextContent('may pay the same rupees twice');
+});
+
+it('pays the chosen payee and amount, and follows whoever paid or was chosen last', async () => {
+  const user = userEvent.setup();
+  const house = await openUpi();
+  await user.selectOptions(
+    screen.getByRole('combobox', { name: 'Meera: Whom to pay, and how much' }),
+    'Pay Kabir ₹9,000',
+  );
+  press('q');
+  house.until((state) => trailOf(state)?.operation.outcome === 'declined');
+  expect(phone()).toHaveTextContent('Not paid · ₹9,000 to Kabir There is not enough');
+  press('w');
+  house.until((state) => trailOf(state, 'kabir')?.operation.outcome === 'ok');
+  expect(trail()).toHaveTextContent('Kabir: ₹300 to Divya');
+  await user.selectOptions(within(phone('Kabir')).getAllByRole('combobox')[0]!, 'Meera');
+  expect(calls()).toEqual(['debit ₹9,000 Mumbai bank declined']);
+});
+
+it('marks an open circuit breaker on the map, and tells the phone that nothing was debited', async () => {
+  const house = await openUpi();
+  const path = 'services.switch.raft.breaker';
+  house.theatre.app.actions.tune([
+    { path: `${path}.after`, value: 1 },
+    { path: `${path}.pause`, value: 30 * SECOND },
+  ]);
+  await waitFor(() => expect(house.state().run.settings).toHaveLength(2), SOON);
+  const becomes = (state: string) =>
+    house.until(({ slice }) => slice.flows?.links.at(-1)?.breaker === state);
+  becomes('closed');
+  press('1');
+  house.until(({ slice }) => slice.groups.length > 1);
+  press('q');
+  becomes('open');
+  await tag('Bengaluru bank: circuit breaker open');
+  house.until((state) => trailOf(state)?.operation.outcome === 'unknown');
+  press('q');
+  house.until((state) => trailOf(state)?.operation.outcome === 'failed');
+  expect(phone()).toHaveTextContent(/Failed.*a circuit breaker is open.*Pending: 1\./);
+  becomes('half-open');
+  await tag('Bengaluru bank: circuit breaker half-open');
+  press('0');
+  becomes('closed');
+  expect(screen.queryByRole('img', { name: /circuit breaker/ })).toBeNull();
+});
+
+it.each(['hi-Latn', 'hi'] as const)('names a payment’s calls in %s', async (language) => {
+  const house = await open('upi', language);
+  press('q');
+  house.until((state) => trailOf(state)?.operation.outcome === 'ok');
+  const { trail: says } = await loadFlowWords(language);
+  await waitFor(() => {
+    expect(trail(says.title)).toHaveTextContent(`${says.acts.give} ₹300`);
+    expect(trail(says.title)).not.toHaveTextContent(/bank-|undefined/);
+  }, SOON);
+});
+
+it('follows a table of the user’s own, by its own names', async () => {
+  const flow = {
+    request: 'pay',
+    calls: { charge: { act: 'take', service: 'till' } },
+    start: 'sending',
+    stages: {
+      sending: { call: ['charge'], reply: 'ok', atRisk: true, onOk: 'paid', onDeclined: 'paid' },
+      paid: { reply: 'ok' },
+    },
+  };
+  const at = (host: string, first: number, keys: object) => ({
+    mode: 'cp',
+    hosts: [host],
+    initial: { wallet: first },
+    keys: { wallet: keys },
+  });
+  const house = await open({
+    ...mumbai,
+    name: 'outbox',
+    services: {
+      main: at('worli', 0, { kind: 'flow', flow }),
+      till: at('bkc', 600, { kind: 'account' }),
+    },
+    clients: [{ ...mumbai.clients[0]!, host: 'worli', service: 'main' }],
+    invariants: [],
+    strategies: {},
+  } as Scenario);
+  const { actions } = house.theatre.app;
+  actions.cut(mumbai.fibres.map(({ id }) => id));
+  house.until(({ slice }) => slice.groups.length > 1);
+  actions.pay('asha', 200);
+  house.until((state) => (trailOf(state, 'asha')?.calls[0]?.attempts ?? 0) > 1);
+  await waitFor(() => {
+    expect(caption()).toBe('Stage “sending”: debit ₹200 → till.');
+    expect(phone('Asha')).toHaveTextContent('Accepted · ₹200 Not debited yet.');
+    expect(calls()[0]).toMatch(/^debit ₹200 till has not arrived/);
+  }, SOON);
+  press('0');
+  house.until((state) => trailOf(state, 'asha')?.stage === 'paid');
+  await screen.findByRole('button', { name: /₹400, till/ }, SOON);
+});
+
+it('shows each city’s part of a wallet, what a replica lacks, and the sum below zero', async () => {
+  const house = await open('paytm');
+  const { actions } = house.theatre.app;
+  press('1');
+  house.until(({ slice }) => slice.groups.length > 1);
+  actions.pay('divya', 200);
+  actions.pay('kabir', 150);
+  house.until(({ slice }) => Object.keys(slice.lacking ?? {}).length === 5);
+  expect(house.state().slice).toMatchObject({
+    contributions: { bengaluru: -200, delhi: -150 },
+    lacking: { mumbai: 200, delhi: 200, bengaluru: 150, chennai: 150, hyderabad: 150 },
+  });
+  await tag('Delhi: −₹150 here');
+  await screen.findByText(/^₹300 − ₹(200 − ₹150|150 − ₹200) = -₹50$/, {}, SOON);
+  press('0');
+  house.until(({ slice }) => slice.belowZero?.['mumbai']?.includes('wallet') === true);
+  await tag(/^Mumbai: .*below zero$/);
+  await screen.findByRole('button', { name: /^Mumbai.*-₹50, Divya \+ Kabir/ }, SOON);
+});
