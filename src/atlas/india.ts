@@ -92,16 +92,20 @@ export const BANKS: BankDrawing = {
     'bank-mumbai': {
       wide: { dx: -2.4, dy: -3.8 },
       phone: { dx: -1.8, dy: -3.8 },
-      low: { dx: -0.7, dy: -4 },
+      low: { dx: -1.6, dy: -2.2 },
     },
     'bank-delhi': { ...always({ dx: 3.2, dy: 0.4 }), wide: { dx: 4, dy: 0.4 } },
     'bank-bengaluru': { ...always({ dx: -2.4, dy: 3.8 }), wide: { dx: -4, dy: 2.2 } },
   },
   signs: {
-    'bank-mumbai': { ...always(spot('west', 0, -1.2)), phone: spot('north', -8.5, -0.4) },
+    'bank-mumbai': {
+      ...always(spot('west', 0, -1.2)),
+      low: spot('west', 0, 1.2),
+      phone: spot('north', -8.5, -0.4),
+    },
     'bank-delhi': { ...always(spot('north', -1.6, -0.2)), low: spot('east') },
     'bank-bengaluru': { ...always(spot('west', 0, 0)), wide: spot('west', 0, 0.4) },
-    'switch-mumbai': always(spot('west', 0, 0.4)),
+    'switch-mumbai': { ...always(spot('west', 0, 0.4)), low: spot('west', -0.6, 2.5) },
     'switch-hyderabad': { ...always(spot('east', 1.8, -1.4)), wide: spot('east', 1.4, -1.8) },
     'switch-chennai': { ...always(spot('east', 0.6, -0.6)), wide: spot('east', 0, 0.6) },
   },

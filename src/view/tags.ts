@@ -5,6 +5,8 @@ import type { Rect } from './geometry.ts';
 import type { SignBox, StageSize } from './layout.ts';
 
 const AIR = 3;
+/** So many of a tag's places touch its sign. */
+const TOUCHING = 12;
 
 /** The best place for a tag beside `sign`; `isFree` if it hides nothing but cables there. */
 export function tagSpot(
@@ -12,6 +14,8 @@ export function tagSpot(
   { width, height }: StageSize,
   around: Surroundings,
   taken: readonly Rect[],
+  /** How far sideways it may stand off, past a node, if no place at the sign is free. */
+  reach = 0,
 ): { readonly rect: Rect; readonly isFree: boolean } {
   const [right, bottom] = [sign.x + sign.width, sign.y + sign.height];
   const inside = (x: number): number => Math.max(1, Math.min(around.width - width - 1, x));
@@ -25,12 +29,19 @@ export function tagSpot(
     ...[sign.y, bottom - height].flatMap((y) =>
       [right + AIR, sign.x - width - AIR].map((x) => ({ x, y })),
     ),
+    ...(reach > 0 ? [bottom - height, sign.y] : []).flatMap((y) =>
+      [right + reach, sign.x - width - reach].map((x) => ({ x, y })),
+    ),
   ];
   const clashes = clashesOf(around);
   const spots = corners.map((corner, order) => {
     const rect = { ...corner, width, height };
     const { hidden, crossed } = clashes(rect, taken);
-    return { rect, isFree: hidden === 0, cost: 1000 * hidden + 10 * crossed + order };
+    return {
+      rect,
+      isFree: hidden === 0,
+      cost: 1000 * hidden + (order < TOUCHING ? 0 : 500) + 10 * crossed + order,
+    };
   });
   return spots.reduce((best, spot) => (spot.cost < best.cost ? spot : best));
 }

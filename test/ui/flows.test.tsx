@@ -5,6 +5,7 @@ import { expect, it, vi } from 'vitest';
 import type { Scenario } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import type { Language } from '../../src/store/state/state.ts';
+import { LiveMap } from '../../src/ui/page/map/map-wiring.tsx';
 import { loadFlowWords } from '../../src/words/load-flows.ts';
 import { openHouse } from './house.tsx';
 import type { House } from './house.tsx';
@@ -14,7 +15,7 @@ const SOON = { timeout: 15_000 };
 const SECOND = 1_000_000;
 
 async function open(stage: string | Scenario, language: Language = 'en'): Promise<House> {
-  const house = await openHouse({ free: true, language });
+  const house = await openHouse({ free: true, language, map: <LiveMap /> });
   const { actions } = house.theatre.app;
   const name = typeof stage === 'string' ? stage : stage.name;
   actions.openStage(stage);
@@ -29,6 +30,7 @@ async function openUpi(): Promise<House> {
   const house = await open('upi');
   await screen.findByRole('button', { name: 'Meera: Pay Divya ₹300' }, SOON);
   await waitFor(() => expect(caption()).toMatch(/^One bank debits, another credits/), SOON);
+  await screen.findByRole('button', { name: /^Delhi bank.*Kabir’s account/ }, SOON);
   return house;
 }
 

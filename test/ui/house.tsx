@@ -1,6 +1,7 @@
 /** The page on the real application: store, serving side and engine in one process, no map. */
 import { act, fireEvent, render, screen } from '@testing-library/react';
 import { Profiler } from 'react';
+import type { ReactNode } from 'react';
 import { onTestFinished } from 'vitest';
 import { attachKeys } from '../../src/ui/shell/keys/attach-keys.ts';
 import { hearFirstClick } from '../../src/ui/panels/room/room.ts';
@@ -39,6 +40,7 @@ export async function openHouse(
   options: TheatreOptions & {
     language?: Language;
     free?: boolean;
+    map?: ReactNode;
     /** Told whenever React has changed the page. */
     onCommit?: () => void;
     /** Before anything is drawn. */
@@ -66,7 +68,7 @@ export async function openHouse(
   const shell = { app: theatre.app, words, language, screen: shown };
   render(
     <Profiler id="page" onRender={() => options.onCommit?.()}>
-      <AppShell shell={shell} map={null} />
+      <AppShell shell={shell} map={options.map} />
     </Profiler>,
   );
   return {

@@ -1,12 +1,14 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
+import { OPENING_SCENARIO } from '../../store/run/first-run.ts';
 import type * as Names from '../../words/system-names.ts';
 import type { ShellContext } from './context.ts';
 
 /** Gives the catalogue the names of the system on screen. */
 export function useNames(shell: ShellContext): ShellContext {
   const { app, system, words } = shell;
-  const wanted = useStore(app.store, ({ beat }) => beat === null) && system !== undefined;
+  // Fetched beside the system, not after it, so that no id is shown meanwhile.
+  const wanted = useStore(app.store, ({ scenario }) => scenario.name !== OPENING_SCENARIO);
   const [names, setNames] = useState<typeof Names>();
   useEffect(() => {
     if (wanted) import('../../words/system-names.ts').then(setNames, app.actions.cannotOpen);

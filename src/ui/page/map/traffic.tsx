@@ -115,7 +115,8 @@ function usePlaces(
     plates.push(...layout.signs.map(({ rect }) => rect));
     const place = (host: string, size: StageSize, mustBeFree: boolean): Rect | undefined => {
       const sign = layout.signs.find((one) => one.host === host);
-      const spot = sign && tagSpot(sign.rect, size, layout, plates);
+      const spot =
+        sign && tagSpot(sign.rect, size, layout, plates, mustBeFree ? 1.9 * layout.unit : 0);
       if (!spot || (mustBeFree && !spot.isFree)) return undefined;
       plates.push(spot.rect);
       return spot.rect;

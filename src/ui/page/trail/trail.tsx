@@ -23,13 +23,15 @@ export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
   const { service, isFlow } = lookedAt(scenario);
   const hasCrowd =
     isFlow && scenario.clients.some((one) => one.workload && one.service === service);
+  // A narrow screen has room for one: a payment that made no call says less than the load.
+  const showsCalls = !hasCrowd || (trail !== undefined && (overMap || trail.calls.length > 0));
   return (
     <section
       className={overMap ? 'trail only-wide' : 'trail only-phone'}
       aria-label={says.trail.title}
       data-map-overlay={overMap ? '' : undefined}
     >
-      {(trail !== undefined || !hasCrowd) && (
+      {showsCalls && (
         <div className="trail-calls">
           <p className="trail-title">
             {overMap ? says.trail.title : says.trail.titleShort}
@@ -38,7 +40,7 @@ export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
           {trail ? <Calls speech={speech} trail={trail} /> : <p>{says.trail.idle}</p>}
         </div>
       )}
-      {hasCrowd && (overMap || !trail) && <Load speech={speech} />}
+      {hasCrowd && (overMap || !showsCalls) && <Load speech={speech} />}
       <button type="button" aria-label={says.trail.open} onClick={() => openPanel('payments')}>
         <ToolIcon kind="onward" />
       </button>
