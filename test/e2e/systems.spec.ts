@@ -101,7 +101,7 @@ for (const { scenario, tries = [], endings = [] } of BUILT_IN_SYSTEMS) {
           buttons.forEach((button) => (button as HTMLElement).click()),
         );
         await expect(next).toBeVisible({ timeout: 250 });
-      }).toPass({ intervals: [50], timeout: 90_000 });
+      }).toPass({ intervals: [50], timeout: 60_000 });
       const possible = [...(one.endings ?? []), ...endings].map(({ say }) => pattern(text[say]!));
       await expect(on.caption({ page })).toHaveText(new RegExp(`^(${possible.join('|')})`));
       await expectWholePage(page, `after ${one.id}`);

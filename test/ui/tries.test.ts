@@ -11,7 +11,7 @@ import {
 import type { SystemRecord, Try } from '../../src/engine/internal.ts';
 import { createScreen } from '../../src/ui/base/screen.ts';
 import { filled } from '../../src/ui/base/system.ts';
-import { show } from '../../src/ui/panels/systems/show.ts';
+import { hurry, show } from '../../src/ui/panels/systems/show.ts';
 import { openTheatre } from '../worker/theatre.ts';
 
 /** What a try must end with, by system and id. One that is not here only needs an ending. */
@@ -53,7 +53,7 @@ const ENDINGS: Readonly<Record<string, RegExp>> = {
   'monsoon-2023 forward': /^Andheri got (29|30)\d more answers .* no write is lost\.$/,
 };
 
-function play({ scenario }: SystemRecord, one: Try) {
+function play({ scenario }: SystemRecord, one: Try, isHurried = false) {
   const theatre = openTheatre({ frameMs: 200 });
   const { app } = theatre;
   onTestFinished(app.stop);
@@ -64,9 +64,20 @@ function play({ scenario }: SystemRecord, one: Try) {
   const captions = new Set<string>();
   screen.subscribe(({ showing }) => showing?.say && captions.add(showing.say));
   show({ app, screen }, one);
-  theatre.until(() => screen.getState().showing?.over === true, 300_000);
+  theatre.until(() => {
+    if (isHurried) for (let presses = 0; presses < 3; presses++) hurry(app);
+    return screen.getState().showing?.over === true;
+  }, 300_000);
   return { captions: [...captions], ...theatre.state() };
 }
+
+it('performs each action at its time, however quickly one skips ahead', () => {
+  const system = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
+  const one = system.tries!.find(({ id }) => id === 'say-how-old')!;
+  const { run } = play(system, one, true);
+  const seconds = run.interventions.map(({ at }) => Math.floor((at - one.from) / 1_000_000));
+  expect(seconds).toEqual([0, 7, 11]);
+});
 
 describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
   it.each(system.tries ?? [])('$id reaches each caption, and stops at an ending', async (one) => {

@@ -343,6 +343,7 @@ class Application implements App {
           : this.openStage(scenario.name, { scenario, settings: [] }),
       // With the workshop, so that the run that is left has its link.
       openPlayground: (map) => this.workshop.with(playgroundOpener(this, this.openStage, map)),
+      afterActions: (then) => this.replays.later(then),
       beginEntry: () => this.keeper.turn(),
       refit: (path, value) => this.replays.tune([{ path, value }], undefined, false),
       setTraffic: (level) => chooseTraffic(level, this.state.run, this.replays, this.ports.tab),

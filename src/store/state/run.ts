@@ -72,6 +72,8 @@ export interface RunActions {
    * along.
    */
   readonly openPlayground: (map?: Playground) => void;
+  /** Calls `then` once the actions that are waiting for the worker have been carried out. */
+  readonly afterActions: (then: () => void) => void;
   /** Begins a history entry: the browser's Back leads to what is on screen now. */
   readonly beginEntry: () => void;
   /** The same hands in a scenario with this number changed from the start, to the same moment. */

@@ -42,6 +42,7 @@ export function show({ app, screen }: Led, one: Try): void {
   let captioned = -1;
   let done = 0;
   let isThere = false;
+  let isSkipping = false;
   const tell = (over: boolean): void =>
     screen.setState({ showing: { id, say: steps[captioned]?.say ?? null, over } });
   screen.setState({ look: host, cards: actorsOf(one) });
@@ -66,6 +67,8 @@ export function show({ app, screen }: Led, one: Try): void {
     actions.play(true);
   };
   const skip = (): void => {
+    isSkipping = false;
+    if (showing.get(app) !== playing) return;
     const next = steps[done];
     actions.look(next ? from + next.after : until);
     if (next && !(next.pause && screen.getState().room)) actions.play(true);
@@ -109,7 +112,16 @@ export function show({ app, screen }: Led, one: Try): void {
     tell(true);
     forgetLater({ app, screen });
   };
-  showing.set(app, { leave: () => stop(false), hurry: () => isThere && skip() });
+  const playing: Showing = {
+    leave: () => stop(false),
+    hurry() {
+      if (!isThere || isSkipping) return;
+      isSkipping = true;
+      // An action that still waits for the worker would otherwise take effect at the later time.
+      actions.afterActions(skip);
+    },
+  };
+  showing.set(app, playing);
   hear(store.getState(), store.getState());
 }
 
