@@ -27,6 +27,7 @@ function leaves(node: unknown, path = ''): [path: string, leaf: unknown][] {
 
 /** One value for every parameter that any sentence takes. */
 const ANY = {
+  fields: 'tries',
   n: 2,
   reason: '…',
   place: 'x-1',

@@ -94,10 +94,12 @@ const SEES: Readonly<Record<string, readonly string[]>> = {
     FORMAT,
     'valibot',
     'engine/reading',
+    ...DATA,
     ...['history', 'measure', 'scenario', 'scenario/library'].map((folder) => `engine/${folder}`),
     ...SHARED,
   ],
   'engine/lesson': [
+    'engine/reading',
     MODEL,
     FORMAT,
     ...CHECKERS,

@@ -13,7 +13,7 @@ export const LIMITS = {
   cuts: 64,
   timeline: 4096,
   interventions: 1000,
-  settings: 64,
+  settings: 128,
   strategies: 16,
   /** Micros: one day of model time, one minute of delay on a leg, one hour on a timer. */
   duration: 86_400_000_000,

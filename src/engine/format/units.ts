@@ -42,6 +42,12 @@ export function withUnits(given: v.GenericSchema, data: unknown): unknown {
       );
       return option ? withUnits(option, data) : data;
     }
+    case 'boolean':
+    case 'literal':
+    case 'number':
+    case 'picklist':
+    case 'strict_tuple':
+    case 'string':
     default:
       return data;
   }

@@ -95,6 +95,8 @@ const SHORT_FORMS = {
   'read.p50Ms': ({ service }) => ({ ...MEDIAN, service, operation: 'read' }),
 } satisfies { [Kind in ReadingKind]?: (seen: Observed, id: string) => Reading };
 
+const isShortForm = (kind: ReadingKind): kind is keyof typeof SHORT_FORMS => kind in SHORT_FORMS;
+
 /** Lessons count in whole milliseconds, and in whole percent rounded down. */
 function valueOf(kind: keyof typeof SHORT_FORMS, seen: Observed, id = ''): number | null {
   const { value } = evaluate(SHORT_FORMS[kind](seen, id), seen.simulation);
@@ -107,6 +109,7 @@ function valueOf(kind: keyof typeof SHORT_FORMS, seen: Observed, id = ''): numbe
 function read(kind: ReadingKind, seen: Observed, id: string, left: Observed | null): ReadingValue {
   const { simulation, measures, history } = seen;
   const isWhole = (): boolean => sidesNow(simulation).length === 1;
+  if (isShortForm(kind)) return valueOf(kind, seen, id);
   switch (kind) {
     case 'says':
       return operationsOf(simulation, { client: id, operation: 'write' }).at(-1)?.outcome ?? null;
@@ -130,8 +133,6 @@ function read(kind: ReadingKind, seen: Observed, id: string, left: Observed | nu
         () => olderThanTold(history),
         () => moneyIn(simulation)?.made ?? 0,
       );
-    default:
-      return valueOf(kind, seen, id);
   }
 }
 

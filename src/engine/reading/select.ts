@@ -65,7 +65,7 @@ export function operationsOf(simulation: Simulation, filter: Filter): OperationR
       matches(stage, stages.get(one.id)) &&
       (!operation || (one.op.f === 'read') === (operation === 'read')) &&
       (!filter.change || (one.op.f === 'update' && one.op.change.kind === filter.change)) &&
-      (filter.manual === undefined || !!one.byHand === filter.manual) &&
+      (filter.manual === undefined || one.byHand === filter.manual) &&
       (!outcome || one.outcome === outcome) &&
       (!reason || one.why === reason) &&
       (within === undefined || (one.outcome !== null && latencyOf(one) <= within)) &&

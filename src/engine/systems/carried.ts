@@ -21,7 +21,8 @@ export const scenarioCarrying = (system: SystemRecord): Scenario => ({
 });
 
 /** The file that these two make, still to be validated. A timeline in the scenario ends free play. */
-export function fileOf({ system: _, ...scenario }: Scenario, rest: Fields): Fields {
+export function fileOf(carrying: Scenario, rest: Fields): Fields {
+  const { system: _, ...scenario } = carrying;
   const { freePlay, timeline = [], ...others } = rest;
   if (freePlay === undefined || scenario.timeline.length > 0)
     return { ...others, version: 1, scenario };

@@ -12,7 +12,7 @@ import { assign } from '../scenario/assign.ts';
 import { checkRunReferences } from '../scenario/references.ts';
 import { parseChosen, scenarioProblems } from '../scenario/schema.ts';
 import { resolveScenario } from '../scenario/settings.ts';
-import type { Intervention, Looked, Run, Scenario, Setting } from '../scenario/types.ts';
+import type { Looked, Run, Scenario, Setting } from '../scenario/types.ts';
 import { DEFAULT_CHOICE } from './controls.ts';
 import type { Controls } from './controls.ts';
 import { runOf } from './runs.ts';
@@ -221,7 +221,7 @@ class Checker {
     if (action.kind === 'mode') return change({ mode: action.mode }, 'mode');
     if (action.kind === 'strategy') return set([{ path: 'strategy', value: action.name }], 'name');
     if (action.kind === 'settings') return set(action.settings, 'settings');
-    const interventions = [{ ...action, at: 1 } as Intervention];
+    const interventions = [{ ...action, at: 1 }];
     const found = checkRunReferences({ ...state.run, interventions }, state.scenario);
     return found && at(found.problem.path.replace('interventions.0', path), found);
   }

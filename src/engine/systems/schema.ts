@@ -39,7 +39,7 @@ const optional = v.exactOptional;
 const yes = optional(v.literal(true));
 const time = micros(0, LIMITS.duration);
 const finite = v.pipe(v.number(), v.finite('number'));
-const range = v.pipe(v.array(finite), v.length(2)) as v.GenericSchema<unknown> as Of<Range>;
+const range = v.pipe(v.array(finite), v.length(2)) as v.GenericSchema as Of<Range>;
 const named = <T extends v.GenericSchema>(item: T, most: number) =>
   v.pipe(v.record(word, item), v.maxEntries(most));
 type Of<T> = v.GenericSchema<unknown, T>;
@@ -114,9 +114,12 @@ const pageActions: { [A in PageAction as A['kind']]: Of<A> } = {
   speed: v.strictObject({ kind: v.literal('speed'), factor: number(0.001, 100) }),
 };
 const action = v.variant('kind', [
-  ...interventions.options.map(({ entries: { at: _, ...untimed } }) => v.strictObject(untimed)),
+  ...interventions.options.map(({ entries }) => {
+    const { at: _, ...untimed } = entries;
+    return v.strictObject(untimed);
+  }),
   ...Object.values(pageActions),
-] as v.VariantOptions<'kind'>) as v.GenericSchema<unknown> as Of<Action>;
+] as v.VariantOptions<'kind'>) as v.GenericSchema as Of<Action>;
 
 /** The page plays no run further. */
 const played = micros(0, LIMITS.played);

@@ -14,10 +14,11 @@ function pageOf({ panel }: State): PagePanel | null {
 export function useDestination(): PagePanel | 'playground' {
   const page = useApp(pageOf);
   const learning = useApp(({ lesson }) => lesson !== null);
-  const system = useApp(
-    (state) =>
-      state.beat === null && typeof state.run.scenario === 'string' && !playgroundOf(state),
-  );
+  const system = useApp((state) => {
+    const { scenario } = state.run;
+    const isSystem = typeof scenario === 'string' || scenario.system !== undefined;
+    return state.beat === null && isSystem && !playgroundOf(state);
+  });
   return page ?? (learning ? 'learn' : system ? 'systems' : 'playground');
 }
 

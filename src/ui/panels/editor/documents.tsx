@@ -26,7 +26,7 @@ export function Documents() {
   };
   return (
     <div className="edit-documents">
-      {reduced.length > 0 && <p role="status">{says.reduced({ fields: reduced.join(', ') })}</p>}
+      {reduced.length > 0 && <output>{says.reduced({ fields: reduced.join(', ') })}</output>}
       <div className="panel-buttons">
         <button type="button" className="button quiet" onClick={save}>
           {says.save}
