@@ -226,7 +226,7 @@ test.describe('at every size', () => {
       }
       await page.goto('about:blank');
       await openRun(page, LISTED, 3_000_000);
-      await page.locator('.sight select').selectOption({ index: 2 });
+      await page.locator('.choice-views input').nth(2).check();
       await expect(page.locator('.phone-row[data-client="meera"]')).toContainText(
         'marigolds, 2 kg',
       );

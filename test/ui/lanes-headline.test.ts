@@ -26,7 +26,11 @@ function played(modes: readonly Mode[], seconds: number, changes: Partial<Run>):
 }
 
 async function headline(systems: readonly System[], language: 'en' | 'hi' | 'hi-Latn' = 'en') {
-  const text = headlineOf(await loadWords(language), await loadLaneWords(language), systems);
+  const text = headlineOf(
+    { words: await loadWords(language) },
+    await loadLaneWords(language),
+    systems,
+  );
   return text?.replaceAll('\u00a0', ' ') ?? null;
 }
 

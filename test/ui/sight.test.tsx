@@ -29,9 +29,9 @@ test('a passenger looks up, and the announcer announces: nobody pays', async () 
 
 test('another service: its people, its rule, the same run', async () => {
   const house = await openSystem('merging');
-  const sight = (await screen.findAllByLabelText('What replicas and phones show', {}, LATE))[0]!;
+  const seats = await screen.findByRole('radio', { name: 'Seats' }, LATE);
   const { run } = house.state();
-  fireEvent.change(sight, { target: { value: '1' } });
+  fireEvent.click(seats);
   house.until(({ slice }) => slice.phones.some(({ client }) => client === 'priya'));
   await waitFor(() => expect(screen.getAllByText('90 seats').length).toBeGreaterThan(0), LATE);
   expect(house.state().run).toBe(run);

@@ -83,7 +83,7 @@ it('shows no step where the settings are none of them', () => {
   const run = runOf(record, {
     'services.switch.checks.first': 7000,
     'services.switch.checks.most': 5,
-    'services.switch.checks.pause': 9000,
+    'services.switch.checks.pause': 900_000,
   });
   expect(chosen(record, run)[1]).toBeUndefined();
 });

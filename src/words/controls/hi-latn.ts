@@ -33,7 +33,7 @@ export const hiLatn: ControlMessages = {
     read: 'read',
     write: 'write',
     outcomes: { ok: 'ok', declined: 'decline hua', failed: 'fail hua', unknown: 'timeout hua' },
-    before: (p) => `Wallet mein ${rupees(p.amount)} the.`,
+    before: (p) => `Wallet mein ${rupees(p.amount)} tha.`,
     postedAt: (p) => `${moment(p.at)} wale batch mein pahuncha.`,
     seek: 'Is pal par jaiye',
     show: (p) => `${p.key} ko map par dekhiye`,

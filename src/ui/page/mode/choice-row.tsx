@@ -24,6 +24,7 @@ export function ChoiceRow({ record }: { readonly record: SystemRecord }) {
   useChoiceKey(choices);
   const view = viewIn(record, scenario);
   const question = textOf(shell, 'choices');
+  const gloss = textOf(shell, `view.${view?.service}.${view?.key}.gloss`);
   const label = question ?? words.rule.ask;
   const hasViews = (record.views?.length ?? 0) > 1;
   const hasModes = choices.options.some(({ mode }) => mode);
@@ -32,6 +33,7 @@ export function ChoiceRow({ record }: { readonly record: SystemRecord }) {
     <div className="mode choice-row">
       <div className="mode-beside" data-several={hasViews || sliders.length > 0 || undefined}>
         {hasViews && <Views record={record} label={says?.views} />}
+        {gloss && choices.options.length > 0 && <span className="choice-gloss">{gloss}</span>}
         {inline && (
           <label className="choice-slider">
             <span>{textOf(shell, `slider.${inline.slider}`) ?? inline.slider}</span>
@@ -47,7 +49,7 @@ export function ChoiceRow({ record }: { readonly record: SystemRecord }) {
         {hasModes && <ModeLinks brief={hasViews || sliders.length > 0} />}
       </div>
       {choices.options.length === 0 ? (
-        <p className="choice-fixed">{textOf(shell, `view.${view?.service}.${view?.key}.gloss`)}</p>
+        <p className="choice-fixed">{gloss}</p>
       ) : choices.options.length > BUTTONS_MAX ? (
         <OptionSelect control={choices} label={label} />
       ) : (

@@ -54,6 +54,8 @@ export const text = {
   'view.likes.likes': 'Likes',
   'view.seats.seats': 'Seats',
   'view.shared.list': 'Shopping list',
+  'view.shared.list.gloss': 'Mode for list and page',
+  'view.shared.page.gloss': 'Mode for list and page',
   'view.shared.page': 'Page',
   'reading.likes-accepted': 'Likes accepted',
   'reading.likes-missing': 'Missing in a city',

@@ -52,6 +52,8 @@ export const text = {
   'view.likes.likes': 'Likes',
   'view.seats.seats': 'Seats',
   'view.shared.list': 'Shopping list',
+  'view.shared.list.gloss': 'List aur page ka mode',
+  'view.shared.page.gloss': 'List aur page ka mode',
   'view.shared.page': 'Page',
   'reading.likes-accepted': 'Likes mile',
   'reading.likes-missing': 'Ek sheher mein kam',

@@ -52,6 +52,8 @@ export const text = {
   'view.likes.likes': 'लाइक',
   'view.seats.seats': 'सीटें',
   'view.shared.list': 'ख़रीदारी',
+  'view.shared.list.gloss': 'लिस्ट और पेज का mode',
+  'view.shared.page.gloss': 'लिस्ट और पेज का mode',
   'view.shared.page': 'पेज',
   'reading.likes-accepted': 'लाइक मिले',
   'reading.likes-missing': 'एक शहर में कम',
