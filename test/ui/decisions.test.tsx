@@ -52,7 +52,9 @@ it('takes a decision back by keyboard, counts the ending again, and undoes it', 
   expect(within(panel).getAllByRole('listitem')).toHaveLength(6);
   expect(panel.textContent).toMatch(/An hour of the story is 10\ss of the run/);
   actions.look(60 * SECOND);
-  await eventually(house, () => expect(panel.textContent).toMatch(/found \d+ violations\./));
+  await eventually(house, () =>
+    expect(panel.textContent).toMatch(/gave Andheri [34]\d more answers/),
+  );
 
   (await button('Take back: Switch orders to AP')).focus();
   await user.keyboard('{Enter}');
@@ -112,8 +114,9 @@ it('lists the decisions of a scenario file that is no system', async () => {
   const panel = await screen.findByRole('dialog', { name: 'Decisions' }, SOON);
   expect(within(panel).getByRole('listitem').textContent).toMatch(/^5\.0\ssbuilder: .*harbour/i);
   fireEvent.click(await button(/^Take back: /));
-  settled(house);
-  expect(house.state().scenario.timeline.map(({ id }) => id)).toEqual(['unlisted']);
+  await eventually(house, () =>
+    expect(house.state().scenario.timeline.map(({ id }) => id)).toEqual(['unlisted']),
+  );
   await button(/^Restore: /);
 });
 

@@ -1,5 +1,6 @@
 /** The story's buttons for the decisions, with the story's clock, and for the grid. */
 import { useActions, useApp, useShell } from '../../base/context.ts';
+import { textOf } from '../../base/controls.ts';
 import { storyTime } from '../../base/story-clock.ts';
 import { rows as decisions } from '../../panels/decisions/rows.ts';
 import { rows as grid } from '../../panels/grid/rows.ts';
@@ -38,6 +39,28 @@ export function StoryLinks() {
     <div className="story-links">
       {hasDecisions && button('decisions', decisions.decisions.label[language].title, time)}
       {hasGrid && button('grid', grid.grid.label[language].title)}
+      {hasDecisions && system && <LatestDecision />}
     </div>
+  );
+}
+
+/** A change of mode leaves no mark on the map, so the last decision that has been made is named here. */
+function LatestDecision() {
+  const shell = useShell();
+  const latest = useApp(({ scenario, playhead }) =>
+    scenario.timeline
+      .filter(({ id, by, at }) => id && by && at <= playhead)
+      .toSorted((a, b) => b.at - a.at)
+      .at(0),
+  );
+  const what = latest && textOf(shell, `decision.${latest.id}`);
+  return (
+    <p className="story-latest">
+      {what && (
+        <>
+          <b>{textOf(shell, `by.${latest.by}`) ?? latest.by}:</b> {what}
+        </>
+      )}
+    </p>
   );
 }
