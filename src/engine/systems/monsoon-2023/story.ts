@@ -23,9 +23,9 @@ const at = (time: number, action: Action | null, say?: string): TryStep => ({
   ...(say && { say }),
 });
 const speed = (factor: number): Action => ({ kind: 'speed', factor });
-const takeBack = (id: string): Action => ({
+const takeBack = (...ids: string[]): Action => ({
   kind: 'settings',
-  settings: [{ path: `timeline.${id}.off`, value: true }],
+  settings: ids.map((id) => ({ path: `timeline.${id}.off`, value: true })),
 });
 
 /** Each try goes on to 12:30, an hour after the repair. */
@@ -57,7 +57,7 @@ export const STORY: Story = {
     ),
     night(
       'hands-off',
-      [takeBack('to-ap')],
+      [takeBack('to-ap', 'to-cp')],
       [
         [4.1, 'say.refused'],
         [5.1, 'say.waiting'],

@@ -47,7 +47,7 @@ export function show({ app, screen }: Led, one: Try): void {
     screen.setState({ showing: { id, say: steps[captioned]?.say ?? null, over } });
   screen.setState({ look: host, cards: actorsOf(one) });
   tell(false);
-  const isAnew = beginAnew(app);
+  const isAnew = beginAnew(app, until);
   keepOne();
   actions.look(from);
   if (view) actions.lookAt(view);
@@ -140,9 +140,13 @@ function forgetLater({ app, screen }: Led): void {
 }
 
 /** Whatever was cut, asked or chosen before: undo leads back to it. Whether another run had to come. */
-function beginAnew({ store, actions }: App): boolean {
-  const { run, lock } = store.getState();
-  const isTouched = run.mode !== undefined || run.settings.length + run.interventions.length > 0;
+function beginAnew({ store, actions }: App, until: number): boolean {
+  const { run, lock, frontier } = store.getState();
+  // In a run that has been further, the whole try would count as looking at the past.
+  const isTouched =
+    frontier >= until ||
+    run.mode !== undefined ||
+    run.settings.length + run.interventions.length > 0;
   // Whoever only watches is told so at the first act.
   if (!isTouched || lock !== 'none') return false;
   actions.openStage(run.scenario);
