@@ -129,7 +129,7 @@ function chosenRun(what: string, options: SimulateOptions, words: CliWords): Cho
   const warnings = warningsOf(run, scenario.value, end, options, source, words);
   const all = {
     ...COMMON_READINGS,
-    ...(systemOf(run.scenario)?.record ?? builtInSystem(scenario.value.name))?.readings,
+    ...systemOf(run.scenario)?.record.readings,
   };
   const known = Object.keys(all);
   const names = options.readings?.map((name) => choice(words, '--readings', name, known)) ?? known;

@@ -38,7 +38,7 @@ const fullWidth = (text: string): string =>
 /** Free text, which is never respelled, and what is matched by its beginning. */
 const FREE = new Set(['note', 'path', 'payees']);
 /** These declare a name: another case is another name. */
-const DECLARES = new Set(['id', 'name', 'region']);
+const DECLARES = new Set(['id', 'name', 'region', 'by']);
 const ofWords =
   (change: (text: string) => string): Retype =>
   (value, field) =>

@@ -345,7 +345,7 @@ describe('a damaged link is a problem, never an exception', () => {
     [`1.${'A'.repeat(LINK_LENGTH_MAX)}`, 'too-large', ''],
     [wrap('{}'), 'damaged', ''],
     [wrap('[0'), 'damaged', ''],
-    [wrap('[9,0,0,1,0,0,1]'), 'unknown-reference', 'scenario'],
+    [wrap('[99,0,0,1,0,0,1]'), 'unknown-reference', 'scenario'],
     [wrap('["mumbai",0,0,1,0,0,1]'), 'wrong-type', 'scenario'],
     [wrap('[{"version":1},0,0,1,0,0,1]'), 'missing', 'scenario.name'],
     [wrap('[0,7,0,1,0,0,1]'), 'unknown-reference', 'mode'],
