@@ -182,7 +182,7 @@ it('follows a table of the user’s own, by its own names', async () => {
       main: at('worli', 0, { kind: 'flow', flow }),
       till: at('bkc', 600, { kind: 'account' }),
     },
-    clients: [{ ...mumbai.clients[0]!, host: 'worli', service: 'main' }],
+    clients: [{ ...mumbai.clients[0]!, site: 'worli', host: 'worli' }],
     invariants: [],
     strategies: {},
   } as Scenario);

@@ -10,7 +10,7 @@ import {
   placeName,
   shortPlaceName,
 } from '../../src/words/names.ts';
-import { withNames } from '../../src/words/system-names.ts';
+import { withNames } from '../../src/ui/base/system-names.ts';
 
 it('renames places, their cables and numbered people, and leaves the others', async () => {
   const text = {

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { OPENING_SCENARIO } from '../../store/run/first-run.ts';
-import type * as Names from '../../words/system-names.ts';
+import type * as Names from './system-names.ts';
 import type { ShellContext } from './context.ts';
 
 /** Gives the catalogue the names of the system on screen. */
@@ -11,7 +11,7 @@ export function useNames(shell: ShellContext): ShellContext {
   const wanted = useStore(app.store, ({ scenario }) => scenario.name !== OPENING_SCENARIO);
   const [names, setNames] = useState<typeof Names>();
   useEffect(() => {
-    if (wanted) import('../../words/system-names.ts').then(setNames, app.actions.cannotOpen);
+    if (wanted) import('./system-names.ts').then(setNames, app.actions.cannotOpen);
   }, [app, wanted]);
   const named = useMemo(
     () => system && names?.withNames(words, system.text, system.record.scenario),

@@ -212,11 +212,7 @@ export function Board({ box, sign, layout }: { box: SignBox; sign: SignModel; la
       {sign.stale && (
         <path className="map-dog-ear" d={`M${right - fold} ${bottom}V${bottom - fold}H${right}Z`} />
       )}
-      <g
-        fontSize={box.valueSize}
-        className="map-flap-value"
-        data-negative={sign.isNegative ? '' : undefined}
-      >
+      <g fontSize={box.valueSize} className="map-flap-value" data-negative={sign.isNegative}>
         {sign.room !== undefined ? (
           <Word box={box} text={sign.value} unit={unit} middle={middle} />
         ) : (

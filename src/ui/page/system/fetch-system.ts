@@ -17,7 +17,7 @@ export async function fetchSystem({
     import('../trail/trail.tsx'),
     import('../phones/flow-phone.tsx'),
     import('../map/service-signs.ts'),
-    import('../../../words/system-names.ts'),
+    import('../../base/system-names.ts'),
     fetchLate(loadFlows, language),
     import('../../../words/kept/page/index.ts').then(({ wordsAbout }) =>
       Promise.all(

@@ -1,7 +1,7 @@
 /** The page's catalogue with the names that a system's text gives to its places, people and services. */
-import type { Scenario } from '../engine/index.ts';
-import type { Messages } from './en.ts';
-import { placeName } from './names.ts';
+import type { Scenario } from '../../engine/index.ts';
+import type { Messages } from '../../words/en.ts';
+import { placeName } from '../../words/names.ts';
 
 type Table = Readonly<Record<string, string>>;
 
@@ -31,7 +31,7 @@ export function withNames(words: Messages, text: Table, scenario: Scenario): Mes
   const placeIds = idsOf([...sites, ...hosts]);
   const places = namesOf(text, 'place', placeIds);
   const people = namesOf(text, 'person', idsOf(clients));
-  const sideIds = cuts.flatMap(({ groups = [] }) => groups.map(({ name }) => name));
+  const sideIds = cuts.flatMap(({ groups }) => groups.map(({ name }) => name));
   const sides = namesOf(text, 'place', sideIds);
   const named = {
     ...words,
