@@ -2,6 +2,8 @@
 import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
+import type { Run } from '../../src/engine/index.ts';
+import { builtInSystem } from '../../src/engine/internal.ts';
 import { openHouse } from './house.tsx';
 import type { House } from './house.tsx';
 
@@ -9,10 +11,10 @@ vi.setConfig({ testTimeout: 120_000 });
 const SOON = { timeout: 15_000 };
 const SECOND = 1_000_000;
 
-async function openSystem(name: string): Promise<House> {
+async function openSystem(name: string, stage: Run['scenario'] = name): Promise<House> {
   const house = await openHouse({ free: true });
   const { actions } = house.theatre.app;
-  actions.openStage(name);
+  actions.openStage(stage);
   house.until(({ scenario, replaying }) => scenario.name === name && replaying === null);
   await screen.findByRole('list', { name: 'Scoreboard' }, SOON);
   await screen.findByRole('region', { name: 'Live metrics' }, SOON);
@@ -199,4 +201,12 @@ it('offers modes and a strategy in one row, with N, R and W under Tunable', asyn
       );
     });
   }
+});
+
+it('gives a scenario that is no system the modes, and the reconciliation of its ledger', async () => {
+  const scenario = { ...builtInSystem('paytm')!.scenario, name: 'my-wallet', timeline: [] };
+  const house = await openSystem('my-wallet', scenario);
+  payOnBothSides(house);
+  await eventually(house, () => expect(scores()).toEqual(['Reconciliation ₹50']));
+  expect(radio(/^AP/)).toBeChecked();
 });

@@ -54,10 +54,10 @@ export const text = {
   'reading.stale-reads': 'Stale reads',
   'reading.stale-reads.gloss': 'Nayi value confirm hone ke baad bhi board ne purani dikhayi.',
   'reading.worst-staleness': 'Sabse purana',
-  'reading.worst-staleness.gloss': 'Padhte waqt koi value zyada se zyada kitni der se stale thi.',
+  'reading.worst-staleness.gloss': 'Read ke time koi value zyada se zyada kitni der se stale thi.',
   'reading.lost-announcements': 'Lost writes',
   'reading.lost-announcements.gloss':
-    'Announcement confirm hui, phir use aisi announcement ne mita diya jise uska pata nahi tha.',
+    'Announcement confirm hui, phir usko aisi announcement ne mita diya jise uska pata nahi tha.',
 
   // Map: places, people, services, stages and calls.
   'person.announcer': 'Announcer',
