@@ -57,7 +57,7 @@ export const text = {
   'reading.worst-staleness.gloss': 'Read ke time koi value zyada se zyada kitni der se stale thi.',
   'reading.lost-announcements': 'Lost writes',
   'reading.lost-announcements.gloss':
-    'Announcement confirm hui, phir usko aisi announcement ne mita diya jise uska pata nahi tha.',
+    'Announcement confirm hui, phir usko aisi announcement ne mita diya jisko uska pata nahi tha.',
 
   // Map: places, people, services, stages and calls.
   'person.announcer': 'Announcer',
