@@ -240,7 +240,7 @@ test.describe('at every size', () => {
       await speak(page, language, false);
       await stayWindowed(page);
       await openRun(page, PENDING, 20_000_000);
-      await expect(page.locator('.paying-slip .mark-pending')).toBeVisible();
+      await expect(page.locator('.row-result .mark-pending')).toBeVisible();
       const found = await atEverySize(page, 'Pending');
       await openPanel(page, 'payments');
       found.push(...(await atEverySize(page, 'where the money is')));

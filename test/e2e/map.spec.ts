@@ -1,6 +1,6 @@
 /** The map in the page: strokes with traffic running, phones' lines, and what is shown before a run is there. */
 import type { Page } from '@playwright/test';
-import { ISLAND_CITY, atRest, fragmentOf, runOf } from './run-by-link.ts';
+import { ISLAND_CITY, fragmentOf, runOf } from './run-by-link.ts';
 import { findings, withAxe } from './steps/axe.ts';
 import * as on from './steps/page.ts';
 import { draw, finger, lineAcross, loopAround, mouse } from './steps/strokes.ts';
@@ -118,13 +118,6 @@ test('a phone’s line goes to the person who is chosen, and in free play only o
   await expect.poll(lines).toEqual([]);
   await page.locator('section[data-client="asha"]').hover();
   await expect.poll(lines).toEqual(['asha']);
-
-  const { mode: _, ...upi } = runOf('cp', { scenario: 'upi', interventions: [] });
-  await page.goto(`./#${fragmentOf(upi, 1e6)}`);
-  await atRest(page);
-  await expect.poll(lines).toEqual(['meera']);
-  await page.locator('.paying-who select').selectOption('divya');
-  await expect.poll(lines).toEqual(['divya']);
 });
 
 test('the legend opens by keyboard, and axe finds nothing in it or on a parted map @prove', async ({

@@ -36,19 +36,19 @@ export function ownerOf(
 const payerOf = ({ words, scenario }: FlowWords, { operation }: Trail): string =>
   personName(words, scenario.clients[operation.client]?.id ?? '');
 
-/** The system's sentence with this key, in which `$payer`, `$payee`, `$from`, `$to` and `$amount` are filled in. */
+/** The system's sentence with this key, in which `$payer`, `$payee`, `$source`, `$target` and `$amount` are filled in. */
 function sentence(speech: FlowWords, key: string, trail: Trail): string | undefined {
   const { operation, to = operation.op.key, amount } = trail;
   const serviceOf = (address: Key) => placeName(speech.words, address.split(':')[0]!);
   const values: Readonly<Record<string, string>> = {
     payer: payerOf(speech, trail),
     payee: ownerOf(speech, to),
-    from: serviceOf(operation.op.key),
-    to: serviceOf(to),
+    source: serviceOf(operation.op.key),
+    target: serviceOf(to),
     amount: rupees(amount),
   };
   return lookUp(speech, key)?.replaceAll(
-    /\$(payer|payee|from|to|amount)\b/g,
+    /\$(payer|payee|source|target|amount)\b/g,
     (_, name: string) => values[name]!,
   );
 }

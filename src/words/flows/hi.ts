@@ -92,7 +92,7 @@ export const hi: FlowMessages = {
     missing: (amount) => `${rupees(amount)} ग़ायब`,
     surplus: (amount) => `${rupees(amount)} हवा से बने`,
     requests: 'पेमेंट/s',
-    checks: 'स्टेटस चेक/s',
+    checks: 'status checks/s',
     pending: 'पेंडिंग',
     load: 'लोड',
   },

@@ -27,7 +27,7 @@ export const hi: LegendMessages = {
     breaker: 'Circuit breaker open: नई कॉल मना हैं',
     overdrawn: 'इसका वॉलेट माइनस में है',
     requests: 'पिछले सेकंड की एक रिक्वेस्ट',
-    checks: 'पिछले सेकंड का एक स्टेटस चेक',
+    checks: 'पिछले सेकंड का एक status check',
     person: 'फ़ोन के मालिक',
     answered: 'बैकग्राउंड client: पिछली request का जवाब मिला',
     refused: 'पिछली request मना हो गई',
