@@ -50,11 +50,13 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
   const [lamp = 'running'] = lamps;
   // Replicas of a service that is not looked at stand in one room: one that lags by a millisecond is no news.
   const { value, note, isNegative } = copies.find((copy) => copy.lamp !== 'crashed') ?? copies[0]!;
+  const isOther = copies[0]?.isOtherService === true;
+  const summary = isOther ? `${name}: ${[value, note].filter(Boolean).join(', ')}. ` : '';
   return {
     host: place,
     name,
     shortName: shortPlaceName(words, place),
-    ...(copies[0]?.isOtherService ? { value } : valueOf(words, copies)),
+    ...(isOther ? { value } : valueOf(words, copies)),
     ...(note !== undefined && { note }),
     ...(isNegative && { isNegative }),
     lamp: lamps.size === 1 ? lamp : 'running',
@@ -62,11 +64,13 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
     ...(leads !== undefined && { leads }),
     ...(copies[0]?.tagRoom !== undefined && { tagRoom: copies[0].tagRoom }),
     stale: copies.some(({ stale }) => stale),
-    label: words.map.city({
-      place: name,
-      copies: copies.length,
-      tellings: copies.map(({ label: telling }) => telling).join('. '),
-    }),
+    label:
+      summary +
+      words.map.city({
+        place: name,
+        copies: copies.length,
+        tellings: copies.map(({ label: telling }) => telling).join('. '),
+      }),
     dimmed: false,
     copies,
   };
