@@ -45,7 +45,7 @@ function offencesIn(file: string, code: string): string[] {
     const branches =
       (node.type === 'BinaryExpression' &&
         (isCompared(left!, right!) || isCompared(right!, left!)) &&
-        !/^typeof /.test(source(node))) ||
+        !source(node).startsWith('typeof ')) ||
       (node.type === 'SwitchStatement' && NAME.test(source(node['discriminant']))) ||
       (node.type === 'CallExpression' &&
         (/\bscenario\.name\.(startsWith|endsWith|includes|match)$/.test(source(callee)) ||
