@@ -136,7 +136,9 @@ function cablesOf(
     const beside = medium && fibres.find((one) => one.a === a && one.b === b && !one.medium);
     const usual = stub ? 0 : (BOWS[beside?.id ?? id] ?? (i % 2 === 0 ? BOW : -BOW));
     const bow = medium ? (usual < 0 ? -1 : 1) * SATELLITE_BOW : usual;
-    return { fibre: id, a: nodeAt(a), b: nodeAt(b), bow: { wide: bow, phone: bow } };
+    // On a phone the cities' racks and clients fill the space beside a cable.
+    const phone = medium ? 2.4 * bow : bow;
+    return { fibre: id, a: nodeAt(a), b: nodeAt(b), bow: { wide: bow, phone } };
   });
 }
 

@@ -1,0 +1,52 @@
+/** Decisions and the grid with the real batch worker, a real slider, and a phone's width. */
+import { findings, withAxe } from './steps/axe.ts';
+import { expect, test } from './steps/test.ts';
+
+test.use({ viewport: { width: 360, height: 640 }, contextOptions: { reducedMotion: 'reduce' } });
+
+test('a decision is moved by key and by pointer, and a reload keeps it', async ({ page }) => {
+  await page.goto('./?systems');
+  await page.getByRole('dialog').getByRole('button', { name: 'Monsoon in Mumbai' }).click();
+  const open = page.getByRole('button', { name: 'Decisions' });
+  await open.click();
+  const slider = page.getByRole('slider', { name: 'Time: Switch orders to AP' });
+  const row = page.getByRole('listitem').filter({ has: slider });
+  await expect(row).toContainText(/refused (\d+) of \1 requests/);
+  await withAxe(page);
+  expect(await findings(page)).toEqual([]);
+
+  await slider.press('ArrowRight');
+  await slider.press('ArrowRight');
+  await expect(slider).toHaveAttribute('aria-valuetext', '05:30');
+  const { x, y, width, height } = (await slider.boundingBox())!;
+  await page.mouse.move(x + width * 0.31, y + height / 2);
+  await page.mouse.down();
+  await page.mouse.move(x + width / 2, y + height / 2, { steps: 4 });
+  const before = page.url();
+  await page.mouse.up();
+  await expect(slider).toHaveAttribute('aria-valuetext', '09:00');
+  await expect(page).not.toHaveURL(before);
+
+  await page.reload();
+  await open.click();
+  await expect(slider).toHaveAttribute('aria-valuetext', '09:00');
+});
+
+test('the grid fits a phone, and a cell opens its run', async ({ page }) => {
+  await page.goto('./?systems');
+  await page.getByRole('dialog').getByRole('button', { name: 'What if the network' }).click();
+  await page.getByRole('region').getByRole('button', { name: 'What if the network' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Compare all' }).click();
+  const cell = page.getByRole('button', { name: /^4G, AP, storm\. Payment/ });
+  await expect(cell).toBeInViewport({ ratio: 1, timeout: 60_000 });
+  await page.getByRole('button', { name: 'Stop' }).click();
+  await withAxe(page);
+  expect(await findings(page)).toEqual([]);
+
+  const [violations] = /Violations: \d+/.exec((await cell.getAttribute('aria-label'))!)!;
+  await cell.click();
+  await expect(page.getByRole('radio', { name: /^AP/ })).toBeChecked();
+  await expect(page.getByRole('list', { name: 'Scoreboard' })).toContainText(
+    violations.replace(':', ''),
+  );
+});
