@@ -88,9 +88,9 @@ export const text = {
   // Map: places, people, services, stages and calls.
   'service.orders': 'Orders',
   'service.pay': 'Payments',
-  'value.orders.order-1': 'state #',
+  'value.orders.order-1': '#',
   'noun.orders.order-1': 'update|updates',
-  'read.orders.order-1': 'Check order',
+  'read.orders.order-1': 'Check',
   'write.orders.order-1': 'Set to #',
   'person.nariman-point-#': 'Customer # in Nariman Point',
   'person.payer-nariman-point': 'Payer in Nariman Point',

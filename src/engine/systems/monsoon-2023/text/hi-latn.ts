@@ -90,9 +90,9 @@ export const text = {
   // Map: places, people, services, stages and calls.
   'service.orders': 'Orders',
   'service.pay': 'Payments',
-  'value.orders.order-1': 'state #',
+  'value.orders.order-1': '#',
   'noun.orders.order-1': 'update|updates',
-  'read.orders.order-1': 'Order dekhiye',
+  'read.orders.order-1': 'Dekhiye',
   'write.orders.order-1': '# kijiye',
   'person.nariman-point-#': 'Nariman Point ka grahak #',
   'person.payer-nariman-point': 'Nariman Point ka payer',

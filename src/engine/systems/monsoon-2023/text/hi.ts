@@ -82,9 +82,9 @@ export const text = {
   // Map: places, people, services, stages and calls.
   'service.orders': 'ऑर्डर',
   'service.pay': 'पेमेंट',
-  'value.orders.order-1': 'स्थिति #',
+  'value.orders.order-1': '#',
   'noun.orders.order-1': 'अपडेट',
-  'read.orders.order-1': 'ऑर्डर देखिए',
+  'read.orders.order-1': 'देखिए',
   'write.orders.order-1': '# कीजिए',
   'person.nariman-point-#': 'नरीमन पॉइंट का ग्राहक #',
   'person.payer-nariman-point': 'नरीमन पॉइंट का भुगतानकर्ता',
