@@ -43,7 +43,7 @@ test('the grid fits a phone, and a cell opens its run', async ({ page }) => {
   await withAxe(page);
   expect(await findings(page)).toEqual([]);
 
-  const [violations] = /Violations: \d+/.exec((await cell.getAttribute('aria-label'))!)!;
+  const [violations] = /Violations: \d+/.exec((await cell.textContent())!)!;
   await cell.click();
   await expect(page.getByRole('radio', { name: /^AP/ })).toBeChecked();
   await expect(page.getByRole('list', { name: 'Scoreboard' })).toContainText(

@@ -141,7 +141,7 @@ it('measures a grid cell by cell, stops and continues, and opens the run of a ce
   await button(/^4G, CP, storm\. .* Delhi answered: 0\s% \(target missed\)\. Violations: 0$/);
 
   const cell = await button(/^4G, AP, storm\. Payment/);
-  const name = cell.getAttribute('aria-label');
+  const name = cell.textContent;
   const before = house.state().run;
   cell.focus();
   await user.keyboard('{Enter}');

@@ -22,22 +22,22 @@ export function StoryLinks() {
   const open = useApp(({ panel }) => panel);
   const time = useApp(({ playhead }) => clock && storyTime(clock, playhead));
   const hasDecisions = useHasDecisions();
-  const button = (panel: 'decisions' | 'grid', title: string, before?: string) => (
+  const button = (panel: 'decisions' | 'grid', title: string) => (
     <button
       type="button"
       className="story-link"
       data-panel={panel}
-      aria-label={title}
       aria-expanded={open === panel}
       onClick={() => openPanel(open === panel ? null : panel)}
     >
-      {before && <b>{before}</b>} <span>{title}</span>
+      {title}
     </button>
   );
-  if (!hasDecisions && !hasGrid) return null;
+  if (!hasDecisions && !hasGrid && !clock) return null;
   return (
     <div className="story-links">
-      {hasDecisions && button('decisions', decisions.decisions.label[language].title, time)}
+      {time && <time className="story-clock">{time}</time>}
+      {hasDecisions && button('decisions', decisions.decisions.label[language].title)}
       {hasGrid && button('grid', grid.grid.label[language].title)}
       {hasDecisions && system && <LatestDecision />}
     </div>

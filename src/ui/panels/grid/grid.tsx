@@ -21,14 +21,6 @@ interface Props {
 }
 
 export function Grid({ says, caption, rows, columns, labels, cell, onOpen }: Props) {
-  const nameOf = (row: number, column: number): string => {
-    const figures = cell(row, column);
-    const values = figures?.map(
-      ({ text, failed }, i) => `${labels[i]}: ${text}${failed ? ` (${says.failed})` : ''}`,
-    );
-    const where = `${rows[row]}, ${columns[column]}`;
-    return [where, ...(values ?? [figures === null ? says.noRun : says.waiting])].join('. ');
-  };
   return (
     <div className="grid">
       <table>
@@ -59,11 +51,11 @@ export function Grid({ says, caption, rows, columns, labels, cell, onOpen }: Pro
                 <td key={column}>
                   <button
                     type="button"
-                    aria-label={nameOf(row, column)}
                     disabled={cell(row, column) === null}
                     onClick={() => onOpen(row, column)}
                   >
-                    <Figures cell={cell(row, column)} labels={labels} />
+                    <span className="sr-only">{`${name}, ${columns[column]}.`}</span>{' '}
+                    <Figures says={says} cell={cell(row, column)} labels={labels} />
                   </button>
                 </td>
               ))}
@@ -76,12 +68,29 @@ export function Grid({ says, caption, rows, columns, labels, cell, onOpen }: Pro
 }
 
 /** An empty cell has as many lines as a full one, so that the table does not move. */
-function Figures({ cell, labels }: { readonly cell: Cell; readonly labels: readonly string[] }) {
-  return labels.map((label, i) => (
-    <span key={i} title={label} data-failed={cell?.[i]?.failed ? '' : undefined}>
-      {cell?.[i]?.text ?? (cell === null ? '—' : '·')}
-    </span>
-  ));
+function Figures(props: Pick<Props, 'says' | 'labels'> & { readonly cell: Cell }) {
+  const { says, cell, labels } = props;
+  return (
+    <>
+      {labels.map((label, i) => (
+        <span
+          key={i}
+          aria-hidden="true"
+          title={label}
+          data-failed={cell?.[i]?.failed ? '' : undefined}
+        >
+          {cell?.[i]?.text ?? (cell === null ? '—' : '·')}
+        </span>
+      ))}
+      <span className="sr-only">
+        {cell
+          ?.map(
+            ({ text, failed }, i) => `${labels[i]}: ${text}${failed ? ` (${says.failed})` : ''}`,
+          )
+          .join('. ') ?? (cell === null ? says.noRun : says.waiting)}
+      </span>
+    </>
+  );
 }
 
 export function GridProgress(props: {

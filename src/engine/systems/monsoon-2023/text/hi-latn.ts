@@ -90,7 +90,7 @@ export const text = {
   // Map: places, people, services, stages and calls.
   'service.orders': 'Orders',
   'service.pay': 'Payments',
-  'value.orders.order-1': '#',
+  'value.orders.order-1': 'state #',
   'noun.orders.order-1': 'update|updates',
   'read.orders.order-1': 'Dekhiye',
   'write.orders.order-1': '# kijiye',

@@ -82,7 +82,7 @@ export const text = {
   // Map: places, people, services, stages and calls.
   'service.orders': 'ऑर्डर',
   'service.pay': 'पेमेंट',
-  'value.orders.order-1': '#',
+  'value.orders.order-1': 'स्थिति #',
   'noun.orders.order-1': 'अपडेट',
   'read.orders.order-1': 'देखिए',
   'write.orders.order-1': '# कीजिए',
