@@ -137,7 +137,7 @@ function cablesOf(
     const usual = stub ? 0 : (BOWS[beside?.id ?? id] ?? (i % 2 === 0 ? BOW : -BOW));
     const bow = medium ? (usual < 0 ? -1 : 1) * SATELLITE_BOW : usual;
     // On a phone the cities' racks and clients fill the space beside a cable.
-    const phone = medium ? 1.6 * bow : bow;
+    const phone = medium ? 2.6 * bow : bow;
     return { fibre: id, a: nodeAt(a), b: nodeAt(b), bow: { wide: bow, phone } };
   });
 }
