@@ -30,7 +30,9 @@ test('@touch opened by the map’s switch, Delhi drawn off, one line rerouted, a
 }, info) => {
   await on.skip(await on.visit(page));
   await openStage(page, 'india');
-  await expect(sign(page, 'mumbai')).toHaveAccessibleName(/^Mumbai, 3 replicas\. Mumbai 1: ₹600/);
+  await expect(sign(page, 'mumbai')).toHaveAccessibleName(
+    /^Mumbai: ₹600, 3 replicas\. Mumbai 1: ₹600/,
+  );
   await expect(page.locator('.map-sign')).toHaveCount(3);
   await expect(page.locator('.map-person')).toHaveCount(4);
 

@@ -50,13 +50,12 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
   const [lamp = 'running'] = lamps;
   // Replicas of a service that is not looked at stand in one room: one that lags by a millisecond is no news.
   const { value, note, isNegative } = copies.find((copy) => copy.lamp !== 'crashed') ?? copies[0]!;
-  const isOther = copies[0]?.isOtherService === true;
-  const summary = isOther ? `${name}: ${[value, note].filter(Boolean).join(', ')}. ` : '';
+  const shown = copies[0]?.isOtherService ? { value } : valueOf(words, copies);
   return {
     host: place,
     name,
     shortName: shortPlaceName(words, place),
-    ...(isOther ? { value } : valueOf(words, copies)),
+    ...shown,
     ...(note !== undefined && { note }),
     ...(isNegative && { isNegative }),
     lamp: lamps.size === 1 ? lamp : 'running',
@@ -64,13 +63,12 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
     ...(leads !== undefined && { leads }),
     ...(copies[0]?.tagRoom !== undefined && { tagRoom: copies[0].tagRoom }),
     stale: copies.some(({ stale }) => stale),
-    label:
-      summary +
-      words.map.city({
-        place: name,
-        copies: copies.length,
-        tellings: copies.map(({ label: telling }) => telling).join('. '),
-      }),
+    label: words.map.city({
+      // The accessible name begins with the visible text.
+      place: `${name}: ${[shown.value, note].filter(Boolean).join(', ')}`,
+      copies: copies.length,
+      tellings: copies.map(({ label: telling }) => telling).join('. '),
+    }),
     dimmed: false,
     copies,
   };

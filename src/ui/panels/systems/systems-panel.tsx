@@ -54,7 +54,7 @@ export function SystemsPanel() {
 function Scripted({ name, text }: { readonly name: string; readonly text: SystemText }) {
   const { app } = useShell();
   return (
-    <DeedRow name={text['name']!} means={text['summary']} onPress={() => openSystem(app, name)} />
+    <DeedRow name={text['name']} means={text['summary']!} onPress={() => openSystem(app, name)} />
   );
 }
 

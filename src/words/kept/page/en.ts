@@ -63,6 +63,8 @@ export function about(name: KeptName, terms: Terms = {}): Partly<Messages> {
   const { sum, one, many } = it;
   const adds = name === 'likes' || name === 'count';
   const { sign, button, which, let: lets, read = 'Look up' } = { ...BRIEF[name], ...terms };
+  // A button's accessible name must contain its visible text, abbreviations included.
+  const asShown = name === 'minutes' || name === 'platform' ? sign : sum;
   return {
     map: {
       brief: briefly('differ'),
@@ -80,7 +82,8 @@ export function about(name: KeptName, terms: Terms = {}): Partly<Messages> {
       check: read,
       checkLabel: (p) => `${p.name}: ${read}`,
       amount: which,
-      behindBalance: (p) => `${p.name} was told ${sum(p.balance)}. Show the operations behind it.`,
+      behindBalance: (p) =>
+        `${p.name} was told ${asShown(p.balance)}. Show the operations behind it.`,
     },
     outcome: {
       paying: (p) => `${button(p.amount)} …`,

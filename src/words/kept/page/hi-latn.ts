@@ -66,6 +66,8 @@ export function about(name: KeptName, terms: Terms = {}): Partly<Messages> {
   const adds = name === 'likes' || name === 'count';
   const { sum, one, many } = it;
   const { sign, button, which, let: lets, read = 'Dekhiye' } = { ...BRIEF[name], ...terms };
+  // A button's accessible name must contain its visible text, abbreviations included.
+  const asShown = name === 'minutes' || name === 'platform' ? sign : sum;
   return {
     map: {
       brief: briefly('alag'),
@@ -84,7 +86,7 @@ export function about(name: KeptName, terms: Terms = {}): Partly<Messages> {
       checkLabel: (p) => `${p.name}: ${read}`,
       amount: which,
       behindBalance: (p) =>
-        `${p.name} ko ${sum(p.balance)} bataya gaya. Iske peeche ke operations dikhaiye.`,
+        `${p.name} ko ${asShown(p.balance)} bataya gaya. Iske peeche ke operations dikhaiye.`,
     },
     outcome: {
       paying: (p) => `${button(p.amount)} …`,

@@ -66,6 +66,8 @@ export function about(name: KeptName, terms: Terms = {}): Partly<Messages> {
   const adds = name === 'likes' || name === 'count';
   const { sum, one } = it;
   const { sign, button, which, let: lets, read = 'देखिए' } = { ...BRIEF[name], ...terms };
+  // A button's accessible name must contain its visible text, abbreviations included.
+  const asShown = name === 'minutes' || name === 'platform' ? sign : sum;
   return {
     map: {
       brief: briefly('अलग'),
@@ -83,7 +85,7 @@ export function about(name: KeptName, terms: Terms = {}): Partly<Messages> {
       check: read,
       checkLabel: (p) => `${p.name}: ${read}`,
       amount: which,
-      behindBalance: (p) => `${p.name} को ${sum(p.balance)} बताया गया। इसके पीछे के ऑपरेशन दिखाइए।`,
+      behindBalance: (p) => `${p.name} को ${asShown(p.balance)} बताया गया। इसके पीछे के ऑपरेशन दिखाइए।`,
     },
     outcome: {
       paying: (p) => `${button(p.amount)} …`,
