@@ -211,8 +211,7 @@ class Application implements App {
 
   private offer(workshop: Workshop | null, choice: Choice): Offer {
     const { playhead, hash } = this.session;
-    const offered = workshop?.offerOf(this.state, playhead, hash, choice);
-    return offered ?? { fragment: '', leftOut: 0 };
+    return workshop?.offerOf(this.state, playhead, hash, choice) ?? { fragment: '', leftOut: 0 };
   }
 
   private openSent(workshop: Workshop, fragment: string): boolean {
@@ -297,12 +296,11 @@ class Application implements App {
   }
 
   private compare({ Lanes, runs }: Workshop, wanted: readonly Switched[]): void {
-    const { session } = this;
     this.beside ??= new Lanes({
       page: this,
       openLine: this.ports.openLine,
-      playhead: () => session.playhead,
-      adopt: (interventions, playhead) => session.adopt(interventions, playhead),
+      playhead: () => this.session.playhead,
+      adopt: (interventions, playhead) => this.session.adopt(interventions, playhead),
       runs,
     });
     this.beside.show(wanted);
@@ -360,9 +358,7 @@ class Application implements App {
       leaveMoment: () => leaveMoment(this.store, this.session),
       inspect: (inspected) => this.patch({ panel: 'inspector', inspected }),
       setSpeed: (factor) => this.session.setSpeed(factor),
-      holdFor: (drawing) => {
-        this.drawing = drawing;
-      },
+      holdFor: (drawing) => void (this.drawing = drawing),
       proceed: () => this.proceed(),
       skipOpening: () => this.freePlay(),
       startOpening: () => this.startOpening(this.reducedMotion),

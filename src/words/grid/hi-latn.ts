@@ -8,7 +8,7 @@ export const hiLatn: GridMessages = {
   none: 'Is system mein tulna ke liye kuch nahi hai.',
   failed: 'target poora nahi hua',
   waiting: 'Abhi naapa nahi gaya',
-  noRun: 'Ye settings ek saath nahi chal saktin',
+  noRun: 'Yeh settings ek saath nahi chal sakti',
   stop: 'Rokiye',
   resume: 'Jaari rakhiye',
   done: 'Ho gaya',

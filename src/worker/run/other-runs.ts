@@ -25,7 +25,10 @@ export class OtherRunCache {
     const runs = new Map<string, Simulation>();
     const simulations = new Map<Measurement, Simulation>();
     for (const [run, measurements] of wanted) {
-      const own = measurements.map(({ strategy: _, mode: __, ...rest }) => rest);
+      const own = measurements.map((one) => {
+        const { strategy: _, mode: __, ...rest } = one;
+        return rest;
+      });
       const key = `${isObserved(own)} ${run}`;
       const known = this.runs.get(key);
       const other =

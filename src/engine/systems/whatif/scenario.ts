@@ -4,11 +4,11 @@
  */
 import type { Micros } from '../../model.ts';
 import { NO_CROWD, cable, ms } from '../../scenario/common.ts';
-import { crowdWallet } from '../../scenario/crowd.ts';
 import { INDIA_CUTS, INDIA_FIBRES, india } from '../../scenario/library/india.ts';
 import type { Scenario, Setting } from '../../scenario/types.ts';
 
-export const WALLET = crowdWallet(0);
+/** The first of the crowd's wallets. */
+const WALLET = 'family-1';
 
 const DELHI_OFF = INDIA_CUTS[0]!;
 export const DELHI_SATELLITES = DELHI_OFF.fibres.map((id) => `${id}-satellite`);

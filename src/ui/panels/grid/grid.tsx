@@ -35,7 +35,7 @@ export function Grid({ says, caption, rows, columns, labels, cell, onOpen }: Pro
         </caption>
         <thead>
           <tr>
-            <td />
+            <td>&nbsp;</td>
             {columns.map((name, column) => (
               <th key={column} scope="col">
                 {name}

@@ -4,7 +4,7 @@ export const text = {
   about: 'Mumbai mein do cables toot jaati hain, aur operator do baar mode badalta hai.',
   summary:
     'Baarish Andheri ko kaat deti hai, aur wahan ke logon ko mana hone lagta hai. Duty par aap hain: kya mode badlenge? Yeh ghatna kalpanik hai. Iski ghadi ka ek ghanta run ke 10 s hain.',
-  why: 'Orders CP mein chalte hain, jab tak duty wale ko mana hoti requests nahi dikhtin.',
+  why: 'Orders CP mein chalte hain, jab tak duty wale ko mana hoti requests nahi dikhti.',
   'try.night': 'Us raat jo hua',
   'try.night.see': 'Andheri ki do mein se ek cable pehle hi kat chuki hai.',
   'try.hands-off': '05:00 ka faisla hataiye: CP hi rahe',
@@ -43,7 +43,7 @@ export const text = {
     'Replicas converge ho jaate hain, par jo overwrite hua woh nahi lautta. Lost writes: {orders-lost}.',
   'said.3': '“Cable kati matlab outage.”',
   'measured.3':
-    'Agar doosra raasta ho, to nahi. Pehli cable katne ke ek second baad se doosri katne tak mana hui requests: {unanswered-on-detour}.',
+    'Agar doosra raasta ho, toh nahi. Pehli cable katne ke ek second baad se doosri katne tak mana hui requests: {unanswered-on-detour}.',
   'by.rain': 'Baarish',
   'by.operator': 'Operator',
   'by.crew': 'Marammat team',
@@ -51,16 +51,16 @@ export const text = {
   'decision.second-cut': 'Airoli ki cable kat jaati hai',
   'decision.to-ap': 'Orders ko AP par daalna',
   'decision.to-ap.seen':
-    'Operator ko dikhta hai: pichhle ghante Andheri ne {requests-last-hour} mein se {refused-last-hour} requests mana kin.',
+    'Operator ko dikhta hai: pichhle ghante Andheri ne {requests-last-hour} mein se {refused-last-hour} requests mana ki.',
   'decision.to-cp': 'Orders ko phir CP par daalna',
   'decision.to-cp.seen':
-    'Operator ko dikhta hai: pichhle ghante Andheri ne {requests-last-hour} mein se {refused-last-hour} requests mana kin.',
+    'Operator ko dikhta hai: pichhle ghante Andheri ne {requests-last-hour} mein se {refused-last-hour} requests mana ki.',
   'decision.first-repair': 'Airoli ki cable jud jaati hai',
   'decision.second-repair': 'Western line ki cable jud jaati hai',
 
   // Controls: choices, sliders, views and readings.
   choices: 'Operator kya kare?',
-  'choice.story': 'Badlo',
+  'choice.story': 'Switch',
   'choice.story.gloss': '10:00 tak AP',
   'choice.hands-off': 'Sirf CP',
   'choice.hands-off.gloss': 'mode wahi',
@@ -76,10 +76,10 @@ export const text = {
     'Ghadi ke pichhle aadhe ghante mein Andheri mein orders ki availability.',
   'reading.andheri-unanswered': 'Mana hua',
   'reading.andheri-unanswered.gloss':
-    'Andheri mein orders ki woh requests jo mana huin ya timeout ho gayin.',
+    'Andheri mein orders ki woh requests jo mana hui ya timeout ho gayi.',
   'reading.orders-lost': 'Lost writes',
   'reading.orders-lost.gloss':
-    'Order ka badlaav confirm hua, phir ek aise badlaav ne use mita diya jise uska pata nahi tha.',
+    'Order ka badlaav confirm hua, phir ek aise badlaav ne usko mita diya jo us se anjaan tha.',
   'reading.cost': 'Nuksaan',
   'reading.cost.gloss':
     'Andheri mein ek mana ₹20 ka aur ek lost write ₹300 ka maana hai. Dono ke neeche doosri keemat aazmaiye.',

@@ -54,7 +54,7 @@ export const text = {
 
   // Controls: choices, sliders, views and readings.
   choices: 'ऑपरेटर क्या करे?',
-  'choice.story': 'बदलो',
+  'choice.story': 'बदलिए',
   'choice.story.gloss': '10:00 तक AP',
   'choice.hands-off': 'सिर्फ़ CP',
   'choice.hands-off.gloss': 'mode वही',

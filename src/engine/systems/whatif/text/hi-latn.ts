@@ -3,11 +3,11 @@ export const text = {
   name: 'Agar network aur tez hota?',
   about: '6G, satellites aur zero delay: tez network se kya badalta hai, aur kya nahi.',
   summary:
-    'Teen shehron mein saath log 30 wallets chalate hain. Network ka delay ghata kar zero kijiye, CP mein bhi aur AP mein bhi. 10 s par toofan Delhi ko kaat deta hai. Raftaar se latency ghatti hai, partition ka asar nahi.',
+    'Teen shehron mein 60 users 30 wallets chalate hain. Network ka delay ghata kar zero kijiye, CP mein bhi aur AP mein bhi. 10 s par toofan Delhi ko kaat deta hai. Raftaar se latency ghatti hai, partition ka asar nahi.',
   why: 'Network kitna bhi tez ho, ek hi paisa do baar kharch nahi hona chahiye.',
   'try.no-delay': 'CP: delay ko zero kar dijiye',
   'try.no-delay.see': '4G par ek payment mein {payment-p50} lagte hain.',
-  'try.no-delay.1': '6G par {payment-p50}: shehar to utne hi door hain.',
+  'try.no-delay.1': '6G par {payment-p50}: shehar toh utne hi door hain.',
   'try.no-delay.2': 'Koi delay nahi: {payment-p50}. Lagta hai consensus muft ho gaya.',
   'try.no-delay.3':
     'Toofan ne Delhi ko kaat diya. Uske paas majority nahi, isliye woh mana karti hai.',
@@ -18,7 +18,7 @@ export const text = {
   'try.satellites': 'Satellite pehle chalte hain, phir woh bhi band',
   'try.satellites.see': 'Toofan sirf cables kaatega.',
   'try.satellites.1':
-    'Cables kat gayin, par partition nahi hua: messages satellite se ja rahe hain.',
+    'Cables kat gayi, par partition nahi hua: messages satellite se ja rahe hain.',
   'try.satellites.2': 'Ab satellite links bhi band hain, aur Delhi mana kar rahi hai.',
   'try.coin': 'Quantum: sabke liye ek hi toss',
   'try.coin.see': 'Entanglement se shehron ko ek hi toss milta hai, message nahi.',
@@ -39,7 +39,7 @@ export const text = {
   'said.1': '“1 ms se tez 6G poori duniya mein strong consistency le aayega.”',
   'measured.1':
     '1 ms mein roshni 150 km jaakar laut paati hai. Yahan payment mein {payment-p50} lagte hain; 4G aur CP par {today-p50}.',
-  'said.2': '“Satellite hon to partition hota hi nahi.”',
+  'said.2': '“Satellite hon toh partition hota hi nahi.”',
   'measured.2':
     'Tabhi, agar woh usi toofan mein band na hon. Delhi mein availability: {delhi-availability}.',
   'said.3': '“Entangled machines turant sehmat ho jaati hain, isliye CAP se bach jaati hain.”',
@@ -75,7 +75,7 @@ export const text = {
   'variant.cp': 'CP, toofan',
   'variant.ap': 'AP, toofan',
   'reading.payment-p50': 'Payment p50',
-  'reading.payment-p50.gloss': 'Safal payments mein se aadhe itne samay ke andar ho gaye.',
+  'reading.payment-p50.gloss': 'Safal payments mein se aadhe itne time ke andar ho gaye.',
   'reading.delhi-now': 'Delhi ko jawab',
   'reading.delhi-now.gloss': 'Pichhle 2 s mein Delhi ki availability.',
   'reading.south-now': 'Baaki ko jawab',
