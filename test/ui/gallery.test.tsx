@@ -168,7 +168,7 @@ it('shows a board that says how old its answer is, and soon nothing', async () =
   expect(told!.reply!.age).toBeGreaterThan(ms(4000));
   expect(silent).toMatchObject({ outcome: 'failed', reply: { why: 'too-old' } });
   // So it is not "always".
-  expect(await screen.findByRole('radio', { name: /^AP Bounded staleness/ })).toBeChecked();
+  expect(await screen.findByRole('radio', { name: /^Bounded/ })).toBeChecked();
   act(() => house.theatre.app.actions.play(true));
   expect(caption()).toMatch(/ Every side answers until its replicas are too stale\.$/);
   // Whoever lets them guess again hears no age.
